@@ -266,6 +266,11 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
             responder.closeConnection();
         }
 
+@Override
+public void releaseFrame() {
+responder.releaseFrame();
+}
+
         @Override
         public void closeConnection() {
             responder.closeConnection();

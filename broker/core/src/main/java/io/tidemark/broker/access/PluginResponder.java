@@ -29,6 +29,11 @@ record PluginResponder<R extends ApiMessage>(AuthorizerPlugin plugin, Shard shar
         responder.respondNothing();
     }
 
+@Override
+public void releaseFrame() {
+responder.releaseFrame();
+}
+
     @Override
     public void closeConnection() {
         responder.closeConnection();

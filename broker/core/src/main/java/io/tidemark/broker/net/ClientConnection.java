@@ -39,6 +39,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         implements
             ConnectionActivity.ClientFacts {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
+    private static final String BROKERS = "brokers";
 
     private final Channel channel;
     private final EventLoopShard shard;
@@ -54,6 +55,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private volatile KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private volatile ClientSoftware software = ClientSoftware.UNKNOWN;
     private volatile @Nullable DelegatedUser delegate;
+    private volatile String user = "";
+    private boolean isBroker;
     private boolean isPaused;
 
     /** Whether frames are being processed; a response that is given meanwhile must not start that again. */
@@ -63,8 +66,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private boolean isYielding;
     /** The number of {@link #hold holds} that have not ended. */
     private int holds;
-    /** Whether the client has disconnected, and the frames that it sent before are still to be handled. */
-    private boolean isDraining;
+    /** Whether the socket is closed. Until {@link #isClosed}, the frames that the client sent before are still handled. */
+    private volatile boolean isDisconnected;
     private boolean isClosed;
 
     ClientConnection(Channel channel, EventLoopShard shard, ListenerContext context, FrameReceiver receiver) {
@@ -77,7 +80,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         mute = new ConnectionMute(shard, context.clock(), this::onUnmuted);
         timeouts = new ConnectionTimeouts(this, context, receiver, memory);
         activity = new ConnectionActivity(this, context.clock());
-        responses = new ResponseOrder(this, context, memory, unsent, timeouts);
+        responses = new ResponseOrder(this, context, unsent, timeouts);
         requests = new RequestDispatch(this, context, memory, responses);
     }
 
@@ -131,13 +134,35 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** Sets the principal of all further requests. A broker that logs in again does not end a delegation. */
     void authenticated(KafkaPrincipal client) {
         if (!isDelegated())
-            principal = client;
+            setPrincipal(client);
     }
 
     /** Serves all further requests as those of a user of the console. On the shard. */
     public void delegateTo(DelegatedUser user) {
         delegate = user;
-        principal = user.principal();
+        setPrincipal(user.principal());
+    }
+
+    private void setPrincipal(KafkaPrincipal client) {
+        principal = client;
+        if (!isBroker)
+ user = client.equals(KafkaPrincipal.ANONYMOUS) ? remoteAddress().getHostAddress() : client.toString();
+    }
+
+    /** Returns whose share of the memory the connection uses: its principal's, or without one its address's. */
+    String user() {
+        return user;
+    }
+
+    /** Exempts the connection from waiting for the memory of clients. On the shard. */
+    public void markAsBroker() {
+        isBroker = true;
+        user = BROKERS;
+    }
+
+    /** Whether another broker has opened the connection, as far as its requests have shown. On the shard. */
+    public boolean isBroker() {
+        return isBroker;
     }
 
     /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
@@ -179,9 +204,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelActive(ChannelHandlerContext unused) {
+        setPrincipal(principal);
         activity.onOpened(context.counters().clientsOf(shard));
         requests.start(receiver);
-        timeouts.start(() -> responses.size() > 0 || mute.isActive());
+        timeouts.start(() -> responses.size() > 0 || mute.isActive() || !memory.mayRead());
     }
 
     @Override
@@ -192,7 +218,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         }
         receiver.received((ByteBuf) bytes);
         processFrames();
-        if (!canTakeMore())
+        if (!canTakeMore() || !memory.mayRead())
             regulate();
     }
 
@@ -205,8 +231,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
                 requests.receive(frame, timeouts.markActive());
                 yieldAfterLongTurn(startNanos);
             }
-            if (!isClosed)
-                memory.countPartial();
+            if (isDisconnected && holds == 0 && !receiver.hasFrame())
+                end();
+            memory.awaitRest();
         } catch (MalformedFrame e) {
             if (receiver.beginsWithTls())
                 context.security().refuse(this, TlsFailure.UNEXPECTED);
@@ -219,7 +246,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     private @Nullable ByteBuf nextFrame() {
-        return canTakeMore() ? receiver.nextFrame() : null;
+        return canTakeMore() && memory.reserveNext() ? receiver.nextFrame() : null;
     }
 
     private void yieldAfterLongTurn(long startNanos) {
@@ -236,35 +263,35 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     // ---- flow control
 
+    /** A frame with a reservation is finished even if the connection is to pause, since others wait for its memory. */
     private boolean canTakeMore() {
-        return !isClosed && !isYielding && holds == 0 && !mute.isActive() && requests.canReceive()
-                && unsent.isWritable()
-                && !context.unsent().isExceeded();
+        return !isClosed && !isYielding && holds == 0 && (memory.isAmidFrame() || canBeginFrame());
+    }
+
+    private boolean canBeginFrame() {
+        return requests.canReceive()
+                && (isDisconnected || (!mute.isActive() && unsent.hasRoomFor(receiver.nextApiKey())));
     }
 
     /** Resumes or pauses reading, depending on pending requests, unsent responses and free memory. */
     void regulate() {
-        if (isClosed || isProcessing || isDraining)
+        if (isClosed || isProcessing)
             return;
-        if (isPaused && canTakeMore())
+        if (isDisconnected || (isPaused && canTakeMore()))
             processFrames();
-        if (isClosed)
+        if (isDisconnected)
             return;
-        if (canTakeMore()) {
-            isPaused = !memory.mayRead();
-            if (isPaused)
-                context.memory().whenAvailable(this::regulateSoon);
-        } else {
-            isPaused = true;
+        isPaused = !canTakeMore() || !memory.mayRead();
+        if (isPaused) {
             memory.resetPartialAge();
-            if (context.unsent().isExceeded())
+            if (unsent.isShortOfMemory())
                 context.unsent().whenAvailable(this::regulateSoon);
         }
         channel.config().setAutoRead(!isPaused);
     }
 
     /** Runs {@link #regulate} in a task of its own, since it may itself wake up waiting connections. */
-    private void regulateSoon() {
+    void regulateSoon() {
         try {
             shard.execute(this::regulate);
         } catch (RejectedExecutionException stopping) {
@@ -273,7 +300,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     void onRequestComplete() {
-        if (isPaused)
+        if (isPaused || isDisconnected)
             regulate();
     }
 
@@ -316,16 +343,18 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
                 responder.closeConnection();
             }
             holds--;
-            if (isDraining)
-                drain();
-            else
-                onRequestComplete();
+            onRequestComplete();
         };
     }
 
     /** Whether the handlers have been told that the connection has closed. On the shard. */
     public boolean isClosed() {
         return isClosed;
+    }
+
+    /** Whether no response can reach the client any more. Safe on any thread. */
+    public boolean isDisconnected() {
+        return isDisconnected;
     }
 
     private void onUnmuted() {
@@ -351,8 +380,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         if (isClosed)
             return;
         isClosed = true;
+        isDisconnected = true;
         receiver.release();
-        memory.forgetPartial();
+        memory.end();
         unsent.end();
         mute.cancel();
         timeouts.cancel();
@@ -364,32 +394,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelInactive(ChannelHandlerContext unused) {
-        isDraining = mute.isActive() || holds > 0;
-        if (isDraining)
-            drain();
+        isDisconnected = true;
+        if (mustDrain())
+            regulate();
         else
             end();
     }
 
     /** A client that wants no response may disconnect while its requests wait. */
-    private void drain() {
-        if (isProcessing)
-            return;
-        isProcessing = true;
-        mute.cancel();
-        try {
-            while (!isClosed && holds == 0) {
-                ByteBuf frame = receiver.nextFrame();
-                if (frame == null)
-                    end();
-                else
-                    requests.receive(frame, timeouts.markActive());
-            }
-        } catch (MalformedFrame e) {
-            close(CloseReason.MALFORMED, e.getMessage());
-        } finally {
-            isProcessing = false;
-        }
+    private boolean mustDrain() {
+        return memory.isWriter() || mute.isActive() || holds > 0;
     }
 
     @Override
@@ -401,7 +415,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
             close(CloseReason.NO_MEMORY, cause.getMessage());
         else {
             LOG.debug("Connection from {} failed: {}", socketAddress(), cause.toString());
-            if (holds == 0)
+            if (!mustDrain())
                 end();
             channel.close();
         }

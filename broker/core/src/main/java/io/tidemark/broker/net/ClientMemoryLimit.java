@@ -1,5 +1,12 @@
 package io.tidemark.broker.net;
 
+import java.util.Iterator;
+import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
 import io.tidemark.common.port.Shard;
 import java.util.Queue;
 import java.util.Set;
@@ -10,9 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory that only clients can free: incomplete frames, long polls, or unread responses. Above the limit,
- * the connections that have made no progress for the longest time are closed, so that idle clients do not take memory
- * from active ones. Safe on any thread.
+ * Limits the memory that only clients can free: long polls, or unread responses. Above the limit, connections that make
+ * no progress are closed, so that idle clients do not take memory from active ones: those of the users who have most,
+ * and of these the ones that have waited longest. Safe on any thread.
  */
 final class ClientMemoryLimit {
     /** How often, in one grace period, it is checked whether a connection can be closed. */
@@ -44,13 +51,15 @@ final class ClientMemoryLimit {
     /** The memory of one connection. Updated by its shard, read by all. */
     final class Share {
         private final Runnable close;
+        private final Supplier<String> user;
         private volatile long bytes;
         private volatile long sinceNanos;
 
         /** The bytes that are counted as leaving; 0 if the connection is not being closed. */
         private final AtomicLong left = new AtomicLong();
 
-        private Share(Runnable close) {
+        private Share(Supplier<String> user, Runnable close) {
+ this.user = user;
             this.close = close;
         }
 
@@ -94,10 +103,11 @@ final class ClientMemoryLimit {
     /**
      * Creates the share of a new connection.
      *
+     * @param user returns the user of the connection, on any thread
      * @param close is called on any thread when the connection should close; it closes, or reports its progress
      */
-    Share share(Runnable close) {
-        return new Share(close);
+    Share share(Supplier<String> user, Runnable close) {
+        return new Share(user, close);
     }
 
     /** Returns whether the limit is exceeded, without the connections that are being closed. */
@@ -127,26 +137,42 @@ final class ClientMemoryLimit {
      * that shard.
      */
     void closeStalled(Shard shard, long nowNanos) {
-        while (isExceeded()) {
-            Share longest = longestStalled(nowNanos);
-            if (longest == null) {
-                scheduleCheck(shard, nowNanos);
-                return;
+        if (isExceeded()) {
+            Iterator<Share> stalled = stalledInOrder(nowNanos).iterator();
+            while (stalled.hasNext() && isExceeded()) {
+                Share next = stalled.next();
+                if (next.requestClose())
+                    next.close.run();
             }
-            if (longest.requestClose())
-                longest.close.run();
         }
-        wakeAll();
+        if (isExceeded())
+            scheduleCheck(shard, nowNanos);
+        else
+            wakeAll();
     }
 
-    private @Nullable Share longestStalled(long nowNanos) {
-        Share longest = null;
+    /** Returns the stalled connections, the longest first. A user is spared while it has less than half of an equal part. */
+    private List<Share> stalledInOrder(long nowNanos) {
+        record StalledShare(Share share, long forNanos) {}
+        List<StalledShare> stalled = new ArrayList<>();
         for (Share each : shares) {
-            if (each.left.get() == 0 && nowNanos - each.sinceNanos >= graceNanos
-                    && (longest == null || each.sinceNanos - longest.sinceNanos < 0))
-                longest = each;
+            long forNanos = nowNanos - each.sinceNanos;
+            if (each.left.get() == 0 && forNanos >= graceNanos)
+                stalled.add(new StalledShare(each, forNanos));
         }
-        return longest;
+        if (stalled.isEmpty())
+            return List.of();
+        Map<String, Long> byUser = new HashMap<>();
+        shares.forEach(each -> byUser.merge(each.user.get(), each.bytes, Long::sum));
+        long sparedBytes = bound / 2 / Math.max(1, byUser.size());
+        return stalled.stream().sorted(Comparator.comparingLong(StalledShare::forNanos).reversed())
+                .map(StalledShare::share)
+                .filter(each -> byUser.getOrDefault(each.user.get(), 0L) >= sparedBytes).toList();
+    }
+
+    /** Returns the bytes of all connections of a user. It visits every connection that has any. */
+    long bytesOf(String user) {
+        return shares.stream().filter(each -> each.user.get().equals(user)).mapToLong(Share::bytes).sum();
     }
 
     private void scheduleCheck(Shard shard, long nowNanos) {

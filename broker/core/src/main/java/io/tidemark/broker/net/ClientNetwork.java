@@ -55,7 +55,7 @@ public final class ClientNetwork implements AutoCloseable {
         this.clock = clock;
         this.security = security;
         memory = new RequestMemory(NetLimits.of(config).requestMemoryBytes(),
-                Runtime.getRuntime().maxMemory());
+                Runtime.getRuntime().maxMemory(), shards.all());
         addressQuotas = newAddressQuotas(config, clock);
         quota = new ConnectionQuota(
                 ConnectionLimits.of(new DynamicBrokerConfig(config, Map.of(), Map.of()), config.listeners()),
@@ -151,7 +151,7 @@ public final class ClientNetwork implements AutoCloseable {
         return counters;
     }
 
-    /** Returns the bytes of all requests without a response yet. */
+    /** Returns the bytes that are reserved for requests which are arriving, or whose records are not written yet. */
     public long requestBytes() {
         return memory.used();
     }

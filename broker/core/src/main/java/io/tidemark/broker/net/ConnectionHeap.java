@@ -23,13 +23,13 @@ final class ConnectionHeap {
     ConnectionHeap(ClientConnection connection, ListenerContext context) {
         this.connection = connection;
         this.context = context;
-        share = context.memory().decoded().share(() -> connection.shard().dispatch(this::evict, () -> {}));
+        share = context.memory().decoded().share(connection::user, () -> connection.shard().dispatch(this::evict, () -> {}));
     }
 
     /** Counts a message until {@link #release}, or closes the connection and returns false if there is no room. */
     boolean take(long messageBytes, boolean isOfFollower) {
         long growth = shared(bytes + messageBytes) - share.bytes();
-        if (growth > 0 && !context.memory().hasHeapFor(growth, isOfFollower)) {
+        if (growth > 0 && !context.memory().hasHeapFor(growth, connection.user(), isOfFollower || connection.isBroker())) {
             close();
             return false;
         }
@@ -50,7 +50,7 @@ final class ConnectionHeap {
 
     /** Returns whether the connection may add a request to those that are pending. */
     boolean mayGrow() {
-        return share.bytes() == 0 || !context.memory().decoded().isHalfUsed();
+        return share.bytes() == 0 || connection.isBroker() || !context.memory().decoded().isHalfUsed();
     }
 
     private static long shared(long bytes) {

@@ -97,41 +97,35 @@ final class ConnectionLogin {
         return isHandshake ? !authentication.tryRepeat() : !authentication.hasExpired();
     }
 
-    /** Handles a frame that {@link #admits} has not; returns whether it is kept until the response is written. */
-    boolean receive(ByteBuf frame) {
+    /** Handles a frame that {@link #admits} has not, without keeping it. */
+    void receive(ByteBuf frame) {
         if (authentication.isAuthenticated()) {
             refuse(new Objection("expired session", "its session expired without re-authentication"));
-            return false;
+            return;
         }
         if (authentication.expectsToken()) {
-            Responder<ApiMessage> responder = begin(new UnansweredRequest.OfToken(frame));
+            Responder<ApiMessage> responder = begin(new UnansweredRequest.OfToken());
             proceed(authentication.onToken(ByteBufUtil.getBytes(frame)), responder);
-            return true;
+            return;
         }
-        return switch (shared.decoder().decode(frame)) {
-            case DecodedRequest.Request request -> receive(request, frame);
-            case DecodedRequest.UnservedApiVersions unserved -> receive(unserved, frame);
+        switch (shared.decoder().decode(frame)) {
+            case DecodedRequest.Request request -> receive(request);
+            case DecodedRequest.UnservedApiVersions unserved -> responses.addUnserved(unserved);
             case DecodedRequest.NodeStatus _ -> refuseForeign("NODE_STATUS");
             case DecodedRequest.UnservedVersion unserved ->
                 refuseForeign(unserved.apiKey() + " version " + unserved.version());
             case DecodedRequest.UnknownApi unknown -> refuseForeign("API key " + unknown.apiKey());
-        };
+        }
     }
 
-    private boolean receive(DecodedRequest.UnservedApiVersions unserved, ByteBuf frame) {
-        responses.addUnserved(unserved, frame);
-        return true;
-    }
-
-    private boolean receive(DecodedRequest.Request request, ByteBuf frame) {
-        Responder<ApiMessage> responder = begin(new UnansweredRequest.OfKafka(frame, request.apiKey(),
+    private void receive(DecodedRequest.Request request) {
+        Responder<ApiMessage> responder = begin(new UnansweredRequest.OfKafka(request.apiKey(),
                 request.version(), request.correlationId()));
         switch (authentication.onRequest(request.apiKey(), request.version(), request.body())) {
             case AuthenticationStep.PassOn _ ->
                 context.listener().onRequest(connection, request, new ApiVersionsResponder(responder));
             case AuthenticationStep step -> proceed(step, responder);
         }
-        return true;
     }
 
     private Responder<ApiMessage> begin(UnansweredRequest request) {
@@ -139,10 +133,9 @@ final class ConnectionLogin {
         return responses.add(request);
     }
 
-    private boolean refuseForeign(String request) {
+    private void refuseForeign(String request) {
         if (authentication.onForeignRequest(request) instanceof AuthenticationStep.Refuse refusal)
             refuse(refusal.objection());
-        return false;
     }
 
     // ---- steps
@@ -170,7 +163,7 @@ final class ConnectionLogin {
     private void refuseLater(Optional<ApiMessage> response, Objection objection,
             Responder<ApiMessage> responder) {
         shared.refusals().add(objection.kind(), connection.remoteAddress(), objection.sentence());
-        // Not cancelled when the connection closes, since the request keeps its frame until its response.
+        // Not cancelled when the connection closes, since every request must be completed.
         connection.shard().schedule(shared.listener().failureDelayMs(), () -> {
             response.ifPresentOrElse(responder::respond, responder::respondNothing);
             // In a later task, since the response is sent at the end of this one.

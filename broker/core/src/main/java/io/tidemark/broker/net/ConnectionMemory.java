@@ -3,77 +3,164 @@ package io.tidemark.broker.net;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.broker.net.memory.FrameMemory;
+import io.tidemark.broker.net.memory.FrameReservation;
 import io.tidemark.common.port.Clock;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One connection's part of the {@link RequestMemory}: the frames of its requests until they are answered, and the frame
- * that is still arriving. Owned by the connection's shard.
+ * One connection's part of the {@link FrameMemory}: the frame that is arriving, and those whose records are not written
+ * yet. Frames within the first buffer, which every connection may have, need no reservation, so a small request is read
+ * however full the memory is. Owned by the connection's shard.
  */
 final class ConnectionMemory {
+    /** A complete frame and its memory. */
+    final class ReceivedFrame {
+        private final int length;
+        private final @Nullable FrameReservation reservation;
+        private @Nullable ByteBuf bytes;
+
+        private ReceivedFrame(ByteBuf bytes, @Nullable FrameReservation reservation) {
+            this.bytes = bytes;
+            this.reservation = reservation;
+            length = bytes.readableBytes();
+        }
+
+        /** Returns whether other connections may wait for its memory. Safe on any thread. */
+        boolean isReserved() {
+            return reservation != null;
+        }
+
+        /** Frees it, unless that was done before. */
+        void release() {
+            if (bytes == null)
+                return;
+            bytes.release();
+            bytes = null;
+            if (reservation != null)
+                reservation.release();
+            boolean wasFull = isFull();
+            keptBytes -= length;
+            if (wasFull && !isFull())
+                connection.regulateSoon();
+        }
+    }
+
     private final ClientConnection connection;
     private final FrameReceiver receiver;
-    private final RequestMemory memory;
+    private final FrameMemory memory;
     private final Clock clock;
 
-    /** The bytes of the incomplete frame that are counted. */
-    private final ClientMemoryLimit.Share partial;
+    /** The reservation for the receiver's next frame. */
+    private @Nullable FrameReservation next;
 
-    /** When the incomplete frame began to arrive; 0 if there is none, or the broker does not read. */
+    /** The bytes of the complete frames. */
+    private long keptBytes;
+
+    /** When the next frame began to arrive; 0 if there is none, or the broker does not read. */
     private long partialSinceNanos;
+    private boolean isWriter;
+    private boolean isStallCheckScheduled;
 
     ConnectionMemory(ClientConnection connection, FrameReceiver receiver, ListenerContext context) {
         this.connection = connection;
         this.receiver = receiver;
-        memory = context.memory();
+        memory = context.memory().frames();
         clock = context.clock();
-        partial = memory.partialFrames().share(() -> connection.shard().dispatch(this::evict, () -> {}));
     }
 
-    /** Counts a frame that is complete now, until {@link #release}. */
-    void take(ByteBuf frame) {
+    /**
+     * Requests the memory for the next frame if it needs any, and returns {@link #mayRead}.
+     *
+     * @throws io.tidemark.common.wire.MalformedFrame if its length is invalid
+     */
+    boolean reserveNext() {
+        if (next == null && !isFull()) {
+            boolean isWrite = receiver.nextApiKey() == ApiKeys.PRODUCE.id;
+            isWriter |= isWrite;
+            if (needsReservation(isWrite))
+                next = memory.reserve(connection.shard(), connection.user(), receiver.nextLength(), isWrite,
+                        connection::regulate);
+        }
+        return mayRead();
+    }
+
+    /** Other requests than writes free their frames once they are decoded, and those of brokers must never wait. */
+    private boolean needsReservation(boolean isWrite) {
+        if (receiver.hasFrame())
+            return isWrite && keptBytes + receiver.nextLength() > FrameReceiver.FIRST_BUFFER_BYTES;
+        return receiver.partialBytes() >= FrameReceiver.FIRST_BUFFER_BYTES && (isWrite || !connection.isBroker());
+    }
+
+    /** Returns whether there is memory to read the next frame, and to handle it. */
+    boolean mayRead() {
+        return next == null ? !isFull() : next.isGranted();
+    }
+
+    private boolean isFull() {
+        return keptBytes >= NetLimits.MAX_UNWRITTEN_BYTES;
+    }
+
+    /** Returns whether the next frame has a reservation, or waits for it. */
+    boolean isAmidFrame() {
+        return next != null;
+    }
+
+    /** Returns whether the client has sent any Produce request. */
+    boolean isWriter() {
+        return isWriter;
+    }
+
+    /** Takes ownership of the next frame, which is complete now. */
+    ReceivedFrame take(ByteBuf frame) {
+        ReceivedFrame taken = new ReceivedFrame(frame, next);
+        if (next != null) {
+            next.setStalled(false);
+            // Its next frame will probably wait too, with its beginning in memory that no reservation covers.
+            if (next.hasWaited())
+                receiver.shrinkFirstBuffer();
+        }
+        next = null;
         partialSinceNanos = 0;
-        memory.take(frame.readableBytes());
-        forgetPartial();
+        keptBytes += taken.length;
+        return taken;
     }
 
-    void release(ByteBuf frame) {
-        memory.give(frame.readableBytes());
-        frame.release();
-    }
+    // ---- frames that arrive slowly
 
-    /** Counts the incomplete frame, unless it fits the first buffer that every connection may have. */
-    void countPartial() {
-        int bytes = receiver.partialBytes();
-        if (bytes == 0)
+    /** Called when no further frame can be handled now. */
+    void awaitRest() {
+        if (receiver.partialBytes() == 0)
             partialSinceNanos = 0;
         else if (partialSinceNanos == 0)
             partialSinceNanos = clock.monotonicNanos();
-        setPartial(bytes > FrameReceiver.FIRST_BUFFER_BYTES ? bytes : 0);
+        if (next != null && next.isGranted()) {
+            receiver.expect(Math.min(next.bytes(), FrameMemory.MAX_ORDINARY_BYTES));
+            scheduleStallCheck(next);
+        }
     }
 
-    /** Stops counting the incomplete frame: it is complete, or the connection has closed. */
-    void forgetPartial() {
-        setPartial(0);
-        memory.returnPass(this);
-    }
-
-    private void setPartial(long bytes) {
-        long before = partial.bytes();
-        if (bytes == before)
+    private void scheduleStallCheck(FrameReservation watched) {
+        if (isStallCheckScheduled)
             return;
-        long nowNanos = clock.monotonicNanos();
-        partial.set(bytes, nowNanos);
-        if (bytes > before) {
-            memory.take(bytes - before);
-            memory.partialFrames().closeStalled(connection.shard(), nowNanos);
-        } else
-            memory.give(before - bytes);
+        isStallCheckScheduled = true;
+        int receivedBytes = receiver.partialBytes();
+        connection.shard().schedule(NetLimits.PARTIAL_GRACE_MS, () -> checkStall(watched, receivedBytes));
     }
 
-    /** Returns whether there is memory for another read from the socket. */
-    boolean mayRead() {
-        return memory.mayRead(this, receiver.partialBytes() > 0);
+    private void checkStall(FrameReservation watched, int bytesBefore) {
+        isStallCheckScheduled = false;
+        if (next == null || !next.isGranted())
+            return;
+        next.setStalled(next.equals(watched)
+                && receiver.partialBytes() - bytesBefore < NetLimits.MIN_PROGRESS_BYTES);
+        if (next.isInTheWay())
+            connection.close(CloseReason.SLOW_FRAME,
+                    receiver.partialBytes() + " bytes of a request, and request memory is low");
+        else
+            scheduleStallCheck(next);
     }
 
     /** Returns how long the incomplete frame has been arriving; 0 if there is none. */
@@ -86,12 +173,10 @@ final class ConnectionMemory {
         partialSinceNanos = 0;
     }
 
-    /** Called when memory is short: closes the connection if it still has an incomplete frame. */
-    private void evict() {
-        if (partial.bytes() == 0)
-            partial.cancelClose();
-        else
-            connection.close(CloseReason.SLOW_FRAME,
-                    receiver.partialBytes() + " bytes of a request, and request memory is low");
+    /** Gives up the next frame, since the connection has closed. */
+    void end() {
+        if (next != null)
+            next.release();
+        next = null;
     }
 }

@@ -9,7 +9,7 @@ import io.tidemark.common.port.DirectMemory;
  * The limits on clients' connections and requests.
  *
  * @param maxFrameBytes of one request ({@code socket.request.max.bytes})
- * @param requestMemoryBytes of all requests without a response, on all connections ({@code queued.max.request.bytes})
+ * @param requestMemoryBytes of the frames of all connections ({@code queued.max.request.bytes})
  * @param maxIdleMs after which a connection without a request is closed ({@code connections.max.idle.ms}); 0 for never
  * @param maxFrameMs how long one frame may take to arrive
  * @param maxLoginMs how long a client may take to log in, from the connection on
@@ -18,6 +18,12 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
         long maxLoginMs) {
     /** The most pending requests of one connection; further ones are not read. */
     static final int MAX_UNANSWERED = 64;
+
+    /**
+     * A connection whose records of this size are not written yet is not read. That is how a partition that holds writes
+     * back slows their client down.
+     */
+    static final int MAX_UNWRITTEN_BYTES = 1 << 20;
 
     /**
      * How long one connection may occupy its shard before other connections are served. Longer than the pipelined
@@ -42,11 +48,9 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
     /** How long a client may read nothing while {@link #unsentBytes} is exceeded. */
     static final long UNREAD_GRACE_MS = 200;
 
-    /**
-     * How long a client may send nothing of an incomplete frame while such frames take more than half of the request
-     * memory.
-     */
+    /** A frame of which fewer than {@link #MIN_PROGRESS_BYTES} arrive in this time is stalled, and may lose its memory. */
     static final long PARTIAL_GRACE_MS = 1_000;
+    static final int MIN_PROGRESS_BYTES = 4 << 10;
 
     /** The part of the heap for decoded requests, and for responses that wait behind them. */
     static final int DECODED_ONE_IN = 4;
@@ -89,7 +93,7 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
         long memory = config.get(ListenerKeys.QUEUED_MAX_REQUEST_BYTES);
         long idleMs = Math.max(0, config.get(ListenerKeys.CONNECTIONS_MAX_IDLE_MS));
         if (config.source(ListenerKeys.QUEUED_MAX_REQUEST_BYTES) == ConfigSource.DEFAULT_CONFIG)
-            memory = Math.min(memory, DirectMemory.maxBytes() / 2);
+            memory = Math.clamp(memory, DirectMemory.maxBytes() / 4, DirectMemory.maxBytes() / 2);
         return new NetLimits(frame, memory <= 0 ? Long.MAX_VALUE : memory, idleMs, SLOWEST_FRAME_MS,
                 LONGEST_LOGIN_MS);
     }

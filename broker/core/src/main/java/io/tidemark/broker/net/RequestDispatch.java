@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.ConnectionMemory.ReceivedFrame;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
@@ -63,51 +64,48 @@ final class RequestDispatch {
      * @throws io.tidemark.common.wire.MalformedFrame if it cannot be parsed
      */
     void receive(ByteBuf frame, long nowNanos) {
-        memory.take(frame);
+        ReceivedFrame received = memory.take(frame);
         connection.activity().onRequest(frame.readableBytes(), nowNanos);
         boolean isKept = false;
         try {
-            isKept = (login == null || login.admits(frame)) ? dispatch(frame, nowNanos)
-                    : login.receive(frame);
+            if (login == null || login.admits(frame))
+                isKept = dispatch(context.decoder().decode(frame), received, nowNanos);
+            else
+                login.receive(frame);
         } finally {
             if (!isKept)
-                memory.release(frame);
+                received.release();
         }
     }
 
-    /** Returns whether the frame is kept until the response is written. */
-    private boolean dispatch(ByteBuf frame, long nowNanos) {
-        switch (context.decoder().decode(frame)) {
+    /** Returns whether the request still uses its frame. */
+    private boolean dispatch(DecodedRequest decoded, ReceivedFrame frame, long nowNanos) {
+        switch (decoded) {
             case DecodedRequest.Request request -> {
                 connection.activity().setClientId(request.header().clientId());
                 Responder<ApiMessage> responder = responses
-                        .tryAdd(UnansweredRequest.OfKafka.of(frame, request, nowNanos), request.heapBytes());
-                if (responder == null)
-                    return false;
-                context.listener().onRequest(connection, request, responder);
+                        .tryAdd(UnansweredRequest.OfKafka.of(request, nowNanos), frame, request.heapBytes());
+                if (responder != null)
+                    context.listener().onRequest(connection, request, responder);
+                return responder != null && request.usesFrame();
             }
             case DecodedRequest.NodeStatus request -> {
                 Responder<ApiMessage> responder = responses.tryAdd(
-                        new UnansweredRequest.OfNodeStatus(frame, request.correlationId()),
-                        request.heapBytes());
-                if (responder == null)
-                    return false;
-                context.listener().onNodeStatus(connection, request.body(), responder);
+                        new UnansweredRequest.OfNodeStatus(request.correlationId()), frame, request.heapBytes());
+                if (responder != null)
+                    context.listener().onNodeStatus(connection, request.body(), responder);
             }
-            case DecodedRequest.UnservedApiVersions unserved -> responses.addUnserved(unserved, frame);
-            case DecodedRequest.UnservedVersion unserved -> {
-                return refuse(unserved.apiKey() + " version " + unserved.version());
-            }
-            case DecodedRequest.UnknownApi unknown -> {
-                return refuse("API key " + unknown.apiKey() + " version " + unknown.version());
-            }
+            case DecodedRequest.UnservedApiVersions unserved -> responses.addUnserved(unserved);
+            case DecodedRequest.UnservedVersion unserved ->
+                refuse(unserved.apiKey() + " version " + unserved.version());
+            case DecodedRequest.UnknownApi unknown ->
+                refuse("API key " + unknown.apiKey() + " version " + unknown.version());
         }
-        return true;
+        return false;
     }
 
-    private boolean refuse(String request) {
+    private void refuse(String request) {
         connection.close(CloseReason.NOT_SERVED, request);
-        return false;
     }
 
     /** Called before the connection is closed for a frame that is too large, or cannot be parsed. */

@@ -10,7 +10,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 public interface RequestListener {
     /**
-     * Handles a request. Its records are memory of the frame, which is kept until the response is given.
+     * Handles a request. Its records are memory of the frame, which is kept until the response is given, or
+     * until {@link Responder#releaseFrame}.
      *
      * @param responder must be called exactly once, now or later, on any thread
      */

@@ -3,8 +3,8 @@ package io.tidemark.broker.net;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Sends the response to one request. Exactly one of its methods must be called, once, on any thread; the request's
- * frame is released after that.
+ * Sends the response to one request. Exactly one of the methods that complete it must be called, once, on any thread;
+ * the request's frame is released then.
  *
  * @param <R> the response's type
  */
@@ -17,4 +17,7 @@ public interface Responder<R extends ApiMessage> {
 
     /** Closes the connection, since the request cannot be responded to. */
     void closeConnection();
+
+    /** Releases the request's frame before it is complete, because its records are no longer used. Optional. */
+    default void releaseFrame() {}
 }

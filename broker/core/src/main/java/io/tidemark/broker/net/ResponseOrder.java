@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.ConnectionMemory.ReceivedFrame;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The pending requests of one connection, oldest first. A response is encoded and written when all responses before it
- * have been, and the frame of its request is released then. Owned by the connection's shard.
+ * have been. Owned by the connection's shard.
  */
 final class ResponseOrder {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseOrder.class);
@@ -27,6 +28,7 @@ final class ResponseOrder {
     /** A request's place in the order. Takes its response on any thread, and passes it to the shard. */
     private final class PendingRequest implements Responder<ApiMessage> {
         private final UnansweredRequest request;
+        private final @Nullable ReceivedFrame frame;
         private boolean isComplete;
 
         /** Null if none is to be sent. */
@@ -35,7 +37,8 @@ final class ResponseOrder {
         /** What it has taken from the {@link ConnectionHeap}. */
         private long heapBytes;
 
-        PendingRequest(UnansweredRequest request) {
+        PendingRequest(UnansweredRequest request, @Nullable ReceivedFrame frame) {
+ this.frame = frame;
             this.request = request;
         }
 
@@ -44,6 +47,13 @@ final class ResponseOrder {
             if (isTaken)
                 heapBytes += bytes;
             return isTaken;
+        }
+
+        /** A frame without a reservation is not worth a task on another shard. */
+        @Override
+        public void releaseFrame() {
+            if (frame != null && frame.isReserved())
+                onShard(frame::release);
         }
 
         @Override
@@ -67,34 +77,36 @@ final class ResponseOrder {
 
     private final ClientConnection connection;
     private final ListenerContext context;
-    private final ConnectionMemory memory;
     private final ConnectionHeap heap;
     private final UnsentResponses unsent;
     private final ConnectionTimeouts timeouts;
     private final Deque<PendingRequest> pending = new ArrayDeque<>();
     private boolean isEnded;
 
-    ResponseOrder(ClientConnection connection, ListenerContext context, ConnectionMemory memory,
+    ResponseOrder(ClientConnection connection, ListenerContext context,
             UnsentResponses unsent, ConnectionTimeouts timeouts) {
         this.connection = connection;
         this.context = context;
-        this.memory = memory;
         this.unsent = unsent;
         this.timeouts = timeouts;
         heap = new ConnectionHeap(connection, context);
     }
 
-    /** Adds a request behind all others, and takes ownership of its frame. */
+    /** Adds a request behind all others. */
     Responder<ApiMessage> add(UnansweredRequest request) {
-        PendingRequest added = new PendingRequest(request);
+        PendingRequest added = new PendingRequest(request, null);
         pending.add(added);
         return added;
     }
 
-    /** As {@link #add}, if the heap has room for the request. Otherwise closes the connection and returns null. */
+    /**
+     * As {@link #add}, if the heap has room for the request. Otherwise closes the connection and returns null.
+     *
+     * @param frame is released when the request is complete, at the latest
+     */
     @Nullable
-    Responder<ApiMessage> tryAdd(UnansweredRequest request, long heapBytes) {
-        PendingRequest added = new PendingRequest(request);
+    Responder<ApiMessage> tryAdd(UnansweredRequest request, ReceivedFrame frame, long heapBytes) {
+        PendingRequest added = new PendingRequest(request, frame);
         if (!added.takeHeap(REQUEST_OVERHEAD_BYTES + heapBytes, request.isOfFollower()))
             return null;
         pending.add(added);
@@ -102,8 +114,8 @@ final class ResponseOrder {
     }
 
     /** Adds an ApiVersions request of a version that is not served, with its response in version 0. */
-    void addUnserved(DecodedRequest.UnservedApiVersions request, ByteBuf frame) {
-        add(new UnansweredRequest.OfKafka(frame, ApiKeys.API_VERSIONS, (short) 0, request.correlationId()))
+    void addUnserved(DecodedRequest.UnservedApiVersions request) {
+        add(new UnansweredRequest.OfKafka(ApiKeys.API_VERSIONS, (short) 0, request.correlationId()))
                 .respond(context.unservedApiVersions().get());
     }
 
@@ -128,6 +140,8 @@ final class ResponseOrder {
             completed.takeHeap(completed.request.heapBytesOf(response), /* isOfFollower= */ false);
         completed.isComplete = true;
         completed.response = response;
+        if (completed.frame != null)
+            completed.frame.release();
         if (isEnded) {
             discard(completed);
             return;
@@ -156,8 +170,6 @@ final class ResponseOrder {
         } catch (RuntimeException e) {
             LOG.error("Failed to write the response to {} of {}", request, connection.socketAddress(), e);
             connection.close(CloseReason.NO_ANSWER, request.toString());
-        } finally {
-            memory.release(request.frame());
         }
     }
 
@@ -185,6 +197,5 @@ final class ResponseOrder {
     private void discard(PendingRequest dropped) {
         SegmentRegion.releaseAll(dropped.response);
         heap.release(dropped.heapBytes);
-        memory.release(dropped.request.frame());
     }
 }

@@ -30,6 +30,7 @@ public final class ToolNetwork {
     private static final long REQUEST_MEMORY_BYTES = 16 << 20;
 
     private final NodeConfig config;
+    private final ShardGroup shards;
     private final Clock clock;
     private final ListenerSecurity security;
     private final ClientListener connections;
@@ -38,6 +39,7 @@ public final class ToolNetwork {
     public ToolNetwork(NodeConfig config, Listener listener, ShardGroup shards, Clock clock,
             ConnectionSecurity security) throws IOException {
         this.config = config;
+        this.shards = shards;
         this.clock = clock;
         this.security = ListenerSecurity.of(config, listener, security);
         connections = new ClientListener(listener, shards,
@@ -53,7 +55,7 @@ public final class ToolNetwork {
                 Math.min(node.requestMemoryBytes(), REQUEST_MEMORY_BYTES), node.maxIdleMs(),
                 node.maxFrameMs(), node.maxLoginMs());
         ListenerContext context = new ListenerContext(connections.listener().name(), clock, limits,
-                new RequestMemory(limits.requestMemoryBytes(), Runtime.getRuntime().maxMemory()),
+                new RequestMemory(limits.requestMemoryBytes(), Runtime.getRuntime().maxMemory(), shards.all()),
                 new ClientMemoryLimit(NetLimits.MIN_UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
                 ClientNetwork.decoder(limits, served), new ResponseEncoder(PooledByteBufAllocator.DEFAULT),
                 requests,

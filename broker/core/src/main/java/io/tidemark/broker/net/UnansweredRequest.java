@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A request without a response yet. Owned by the connection's shard. */
 sealed interface UnansweredRequest {
-    /** The request's frame, retained until the response is written. */
-    ByteBuf frame();
-
     /** Whether it claims to be a fetch of a follower. */
     default boolean isOfFollower() {
         return false;
@@ -61,19 +58,19 @@ sealed interface UnansweredRequest {
      * @param sinceNanos when it arrived; {@link #NOT_MEASURED} for requests before the end of a login
      * @param isOfFollower whether it is a fetch of a follower
      */
-    record OfKafka(ByteBuf frame, ApiKeys apiKey, short version, int correlationId, long sinceNanos,
+    record OfKafka(ApiKeys apiKey, short version, int correlationId, long sinceNanos,
             boolean isOfFollower, List<Object> unacknowledgedTopics) implements UnansweredRequest {
         static final long NOT_MEASURED = Long.MIN_VALUE;
 
-        OfKafka(ByteBuf frame, ApiKeys apiKey, short version, int correlationId) {
-            this(frame, apiKey, version, correlationId, NOT_MEASURED, false, List.of());
+        OfKafka(ApiKeys apiKey, short version, int correlationId) {
+            this(apiKey, version, correlationId, NOT_MEASURED, false, List.of());
         }
 
         /** @param nowNanos when the request arrived */
-        static OfKafka of(ByteBuf frame, DecodedRequest.Request request, long nowNanos) {
+        static OfKafka of(DecodedRequest.Request request, long nowNanos) {
             boolean isOfFollower = request.body() instanceof FetchRequestData fetch
                     && Math.max(fetch.replicaId(), fetch.replicaState().replicaId()) >= 0;
-            return new OfKafka(frame, request.apiKey(), request.version(), request.correlationId(), nowNanos,
+            return new OfKafka(request.apiKey(), request.version(), request.correlationId(), nowNanos,
                     isOfFollower, ConnectionActivity.unacknowledgedTopics(request.body()));
         }
 
@@ -101,7 +98,7 @@ sealed interface UnansweredRequest {
     }
 
     /** A SASL token without Kafka's header, as after version 0 of SaslHandshake; the response has none either. */
-    record OfToken(ByteBuf frame) implements UnansweredRequest {
+    record OfToken() implements UnansweredRequest {
         @Override
         public OutgoingFrame encode(ApiMessage response, ResponseEncoder encoder) {
             byte[] token = ((SaslAuthenticateResponseData) response).authBytes();
@@ -117,7 +114,7 @@ sealed interface UnansweredRequest {
     }
 
     /** A request for the node's status. */
-    record OfNodeStatus(ByteBuf frame, int correlationId) implements UnansweredRequest {
+    record OfNodeStatus(int correlationId) implements UnansweredRequest {
         @Override
         public OutgoingFrame encode(ApiMessage response, ResponseEncoder encoder) {
             return encoder.encode(correlationId, (NodeStatusBody) response);

@@ -1,5 +1,11 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.common.status.NodeStatusApi;
+import org.apache.kafka.common.protocol.ApiKeys;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Set;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -23,6 +29,18 @@ import org.slf4j.LoggerFactory;
 final class UnsentResponses {
     private static final Logger LOG = LoggerFactory.getLogger(UnsentResponses.class);
 
+    /**
+     * The requests that do not wait for other clients to read: their responses are small, and sessions or transactions
+     * end without them. The beginning of a frame is read too, to learn its key.
+     */
+    private static final Set<Integer> URGENT_KEYS = Stream.concat(
+            Stream.of(FrameReceiver.NO_API_KEY, (int) NodeStatusApi.KEY),
+            Stream.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE, ApiKeys.PRODUCE,
+                    ApiKeys.HEARTBEAT, ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_HEARTBEAT,
+                    ApiKeys.STREAMS_GROUP_HEARTBEAT, ApiKeys.OFFSET_COMMIT, ApiKeys.END_TXN,
+                    ApiKeys.WRITE_TXN_MARKERS).map(key -> (int) key.id))
+            .collect(Collectors.toUnmodifiableSet());
+
     private final ClientConnection connection;
     private final Channel channel;
     private final Shard shard;
@@ -43,7 +61,7 @@ final class UnsentResponses {
         this.context = context;
         shard = connection.shard();
         encrypted = context.security().isEncrypted() ? new EncryptedResponses(channel) : null;
-        held = context.unsent().share(() -> shard.dispatch(this::evict, () -> {}));
+        held = context.unsent().share(connection::user, () -> shard.dispatch(this::evict, () -> {}));
     }
 
     /**
@@ -117,7 +135,7 @@ final class UnsentResponses {
 
     private void flush() {
         boolean wasWaiting = encrypted != null && !encrypted.isEmpty();
-        if (encrypted != null && !context.unsent().isExceeded())
+        if (encrypted != null && !isShortOfMemory())
             writePiece(encrypted);
         isFlushDue = false;
         channel.flush();
@@ -145,7 +163,7 @@ final class UnsentResponses {
         if (isFlushDue || encrypted == null || encrypted.isEmpty() || !channel.isWritable())
             return;
         isFlushDue = true;
-        if (context.unsent().isExceeded())
+        if (isShortOfMemory())
             context.unsent().whenAvailable(() -> shard.dispatch(this::flushNextTurn, () -> {}));
         else
             flushNextTurn();
@@ -159,6 +177,20 @@ final class UnsentResponses {
     /** Returns whether the socket can take more responses. */
     boolean isWritable() {
         return channel.isWritable() && (encrypted == null || encrypted.isEmpty());
+    }
+
+    /** Returns whether the connection waits until other clients have read their responses. Brokers never do. */
+    boolean isShortOfMemory() {
+        return context.unsent().isExceeded() && !connection.isBroker();
+    }
+
+    /**
+     * Returns whether there is memory for the response to a request.
+     *
+     * @param apiKey as {@link FrameReceiver#nextApiKey}
+     */
+    boolean hasRoomFor(int apiKey) {
+        return isWritable() && (!isShortOfMemory() || (held.bytes() == 0 && URGENT_KEYS.contains(apiKey)));
     }
 
     /** Called when {@link Channel#isWritable} has changed. */

@@ -10,11 +10,11 @@
  * <p><b>Threads.</b> A connection always belongs to the shard that accepted it. Requests are passed on there, in the
  * order of their bytes; a response may be given on any thread.
  *
- * <p><b>Memory.</b> One {@link io.tidemark.broker.net.RequestMemory} counts the bytes of all requests without a
- * response, including incomplete frames. When it is used up, or a connection has too many pending requests or does
- * not read its responses, the broker stops reading from that connection until this is over: the data stays in the
- * socket buffers, and TCP slows the client down. No request is refused, and no buffer grows. Memory that only a
- * client can free, of incomplete frames and of responses that it does not read, is counted in
+ * <p><b>Memory.</b> A frame takes {@linkplain io.tidemark.broker.net.memory memory} until it is decoded, or if it has
+ * records, until they are written. While a connection waits for that memory, has too many pending requests or unwritten
+ * records, or does not read its responses, the broker stops reading from it: the data stays in the socket buffers, and
+ * TCP slows the client down. No request is refused, and no buffer grows. Memory that only a client can free, of long
+ * polls and of responses that it does not read, is counted in
  * {@link io.tidemark.broker.net.ClientMemoryLimit}: above its limit, the connections that have made no progress for the
  * longest time are closed.
  *
@@ -27,7 +27,7 @@
  * connection, and {@link io.tidemark.broker.net.NetCounters} count the reasons. A client that sends an incomplete
  * frame and stops, or that is idle for too long, is disconnected too.
  *
- * <p><b>Subpackages.</b> This package builds on {@code admission}, {@code frame} and {@code security}, and
+ * <p><b>Subpackages.</b> This package builds on {@code admission}, {@code memory}, {@code frame} and {@code security}, and
  * {@code link}, the connections to other brokers, on the last two. None of them depends on this one.
  */
 @NullMarked

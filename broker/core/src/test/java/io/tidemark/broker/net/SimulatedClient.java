@@ -1,5 +1,7 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.sim.SimulatedScheduler;
+import java.util.List;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.security.ConnectionSecurity;
@@ -19,7 +21,7 @@ public final class SimulatedClient {
     public static ClientConnection connection() {
         ListenerContext context = new ListenerContext("PLAINTEXT", SystemClock.INSTANCE,
                 new NetLimits(1, 1, 0, 1, 30_000),
-                new RequestMemory(1, 1), new ClientMemoryLimit(1, 1), null, null, null, null, null,
+                new RequestMemory(1, 1, List.of(new SimulatedScheduler(1).process("broker").shard("shard"))), new ClientMemoryLimit(1, 1), null, null, null, null, null,
                 plaintext());
         return new ClientConnection(new EmbeddedChannel(), null, context, null);
     }

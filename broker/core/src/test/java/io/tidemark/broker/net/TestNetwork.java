@@ -91,7 +91,7 @@ final class TestNetwork implements AutoCloseable {
                 "log.dirs=/data", settings);
         Listener listenerConfig = config.listeners().bound().getFirst();
         shards = ShardGroup.start(shardCount, new FailingFaultHandler());
-        memory = new RequestMemory(limits.requestMemoryBytes(), HEAP_BYTES);
+        memory = new RequestMemory(limits.requestMemoryBytes(), HEAP_BYTES, shards.all());
         RequestListener listener = new RequestListener() {
             @Override
             public void onRequest(ClientConnection connection, DecodedRequest.Request request,

@@ -1,5 +1,7 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.access.BrokerRecognition;
+import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.access.DelegationHandler;
 import io.tidemark.broker.api.ApiRouter;
@@ -167,9 +169,12 @@ final class BrokerServices {
 
     /** Returns a router to the handlers of all services. Called once. */
     ApiRouter router() {
+        List<RequestFilter> filters = new ArrayList<>(
+                authorization.after(quotas.requests().filter(authorization::isBroker)));
+        filters.add(new BrokerRecognition(authorization));
         return new ApiRouter(context.config().nodeId(),
                 services.stream().flatMap(each -> each.handlers().stream()).toList(),
-                authorization.after(quotas.requests().filter(authorization::isBroker)),
+                filters,
                 authorization.guard(new DelegationHandler(context.config(), context.images(),
                         search.before((_, request, responder) -> status.handle(request, responder),
                                 quotas.requests()))),

@@ -165,7 +165,7 @@ class EveryKeyAccessTest {
         RequestHeaderData header = new RequestHeaderData().setRequestApiKey(key.id)
                 .setRequestApiVersion(version);
         router.onRequest(SimulatedClient.connection(),
-                new DecodedRequest.Request(key, header, request(key, version), 0),
+                new DecodedRequest.Request(key, header, request(key, version), 0, false),
                 new Responder<>() {
                     @Override
                     public void respond(ApiMessage message) {

@@ -36,6 +36,7 @@ final class ByteBufReadable implements Readable {
     private int pendingLength = NO_LENGTH;
     private int taggedFields;
     private long values;
+    private boolean hasViews;
     private double cubes;
 
     /** The difference between an index of this buffer and the same one of the buffer that it duplicates. */
@@ -127,6 +128,7 @@ final class ByteBufReadable implements Readable {
     public ByteBuffer readByteBuffer(int length) {
         requireLength(length);
         chargeValues(1);
+        hasViews = true;
         ByteBuffer view = buf.nioBuffer(buf.readerIndex(), length);
         buf.skipBytes(length);
         // At position 0 and with its limit at the capacity, as in kafka-clients.
@@ -226,6 +228,7 @@ final class ByteBufReadable implements Readable {
     /** A reader of the remaining bytes, with what is left of the limits. */
     @Override
     public Readable slice() {
+        hasViews = true;
         return duplicate();
     }
 
@@ -286,5 +289,10 @@ final class ByteBufReadable implements Readable {
             throw new MalformedFrame(Reason.TRUNCATED,
                     "needs " + bytes + " bytes more, " + buf.readableBytes() + " are there");
         }
+    }
+
+    /** Returns whether anything that was read shares its memory with the buffer. */
+    boolean hasViews() {
+        return hasViews;
     }
 }

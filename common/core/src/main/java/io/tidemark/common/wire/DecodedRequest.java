@@ -15,9 +15,10 @@ public sealed interface DecodedRequest {
      * A request that is served. Its records and byte buffers are views of the frame's memory.
      *
      * @param heapBytes an estimate of what its values take
+     * @param usesFrame whether it has any such view
      */
     record Request(ApiKeys apiKey, RequestHeaderData header, ApiMessage body,
-            long heapBytes) implements DecodedRequest {
+            long heapBytes, boolean usesFrame) implements DecodedRequest {
         public short version() {
             return header.requestApiVersion();
         }

@@ -78,6 +78,6 @@ public final class RequestDecoder {
                 apiKey.requestHeaderVersion(version), in);
         ApiMessage body = MessageReader.readBody(apiKey.messageType.newRequest(),
                 apiKey.messageType.requestSchemas()[version], version, in);
-        return new Request(apiKey, header, body, in.values() * WireLimits.RETAINED_BYTES_PER_VALUE);
+        return new Request(apiKey, header, body, in.values() * WireLimits.RETAINED_BYTES_PER_VALUE, in.hasViews());
     }
 }

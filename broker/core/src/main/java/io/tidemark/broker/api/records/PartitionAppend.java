@@ -109,6 +109,7 @@ final class PartitionAppend implements ProduceListener {
     /** Refuses the batch. */
     void refuse(BatchValidation.Invalid invalid, long logStartOffset) {
         badRecords = invalid.records();
+        recordsDone();
         answered(result(invalid, logStartOffset));
     }
 
@@ -119,9 +120,10 @@ final class PartitionAppend implements ProduceListener {
         return records != batch;
     }
 
-    /** Does nothing: the request's frame is kept until all partitions are done. */
     @Override
-    public void recordsDone() {}
+    public void recordsDone() {
+ request.recordsDone();
+}
 
     @Override
     public void answered(ProduceResult result) {

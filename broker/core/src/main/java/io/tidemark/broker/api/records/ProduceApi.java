@@ -34,8 +34,9 @@ import org.apache.kafka.common.protocol.Errors;
  * partition is done. A partition that a request names twice is appended to twice, in that order.
  *
  * <p>Before a transactional batch is appended, the transaction's coordinator verifies that the partition is part of
- * the transaction, or adds it; see {@link TransactionalAppends}. Schema validation comes before that; see
- * {@link ValidatedAppends}.
+ * the transaction, or adds it; see {@link TransactionalAppends}. Such a batch must be appended at once, so the stages
+ * that can take long come first: schema validation ({@link ValidatedAppends}), and then back-pressure
+ * ({@link ClientWrite}).
  */
 public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceResponseData> {
     private final MetadataCache images;
@@ -69,6 +70,10 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
 
     @Override
     public void handle(ApiRequest<ProduceRequestData> request, Responder<ProduceResponseData> responder) {
+        if (ClientWrite.isAbandoned(request)) {
+            responder.respondNothing();
+            return;
+        }
         ProduceRequestState state = new ProduceRequestState(request, images, responder);
         if (state.openAppends().isEmpty()) {
             state.respond();
@@ -95,10 +100,19 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             if (lookup instanceof PartitionLookup.Hosted(Partition partition)
                     && validated.needsInspection(on.shard(), partition, append))
                 validated.inspect(on.shard(), partition, append,
-                        () -> verifyAndAppend(on, on.find(append.openTarget()), append, request));
+                        () -> admit(on, on.find(append.openTarget()), append, request));
             else
-                verifyAndAppend(on, lookup, append, request);
+                admit(on, lookup, append, request);
         }
+    }
+
+    private void admit(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
+            ApiRequest<ProduceRequestData> request) {
+        Runnable next = () -> verifyAndAppend(on, lookup, append, request);
+        if (lookup instanceof PartitionLookup.Hosted(Partition partition))
+            partition.admit(new ClientWrite(partition, append, request, next));
+        else
+            next.run();
     }
 
     private void verifyAndAppend(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,

@@ -60,6 +60,7 @@ final class ProduceRequestState {
     private final List<TopicAppends> topics = new ArrayList<>();
     private final List<PartitionAppend> open = new ArrayList<>();
     private final Countdown left;
+    private final Countdown unwritten;
 
     /**
      * @param images read again for the current leader, when a partition reports that this broker is not the leader
@@ -79,6 +80,7 @@ final class ProduceRequestState {
             topics.add(new TopicAppends(topic, writes));
         }
         left = new Countdown(open.size(), this::respond);
+        unwritten = new Countdown(open.size(), responder::releaseFrame);
     }
 
     /** Returns the appends that were not refused yet; if there are none, the caller must call {@link #respond}. */
@@ -140,6 +142,12 @@ final class ProduceRequestState {
     }
 
     // ---- the response
+
+    /** Called when a partition no longer uses its batch. With other acks than all, the response follows at once. */
+    void recordsDone() {
+        if (request.body().acks() == ProduceRequest.ALL)
+            unwritten.countDown();
+    }
 
     void countDown() {
         left.countDown();

@@ -49,7 +49,7 @@ public final class ConnectionActivity {
     private final long openedNanos;
     private @Nullable ShardClients shard;
     private TopicUses.@Nullable OfClient uses;
-    private String clientId = "";
+    private volatile String clientId = "";
     /** The traffic since {@link #countedNanos}. */
     private long requests;
     private long bytesIn;
@@ -79,7 +79,7 @@ public final class ConnectionActivity {
 
     /** Keeps the first id that the client names. */
     public void setClientId(@Nullable String id) {
-        if (clientId.isEmpty() && id != null)
+        if (clientId.isEmpty() && id != null && !id.isEmpty())
             clientId = shorten(id);
     }
 
@@ -185,6 +185,13 @@ public final class ConnectionActivity {
         return ClientName.newBuilder().setUser(shorten(client.principal().getName()))
                 .setAddress(client.remoteAddress().getHostAddress())
                 .setClientId(clientId).setSoftware(shorten(client.library())).build();
+    }
+
+    /** Names the client in a few words, such as {@code loader (User:etl) from 10.0.0.7}. Safe on any thread. */
+    public String label() {
+        KafkaPrincipal principal = client.principal();
+        String user = principal.equals(KafkaPrincipal.ANONYMOUS) ? "" : " (" + shorten(principal.toString()) + ")";
+        return (clientId.isEmpty() ? "a client" : clientId) + user + " from " + client.remoteAddress().getHostAddress();
     }
 
     boolean hasFailed() {

@@ -23,8 +23,11 @@ public final class FrameReceiver {
     /** The largest first buffer, on a connection that sends much. */
     static final int MAX_FIRST_BUFFER_BYTES = 128 << 10;
 
-    /** Covers a full response to a follower, with the default of {@code replica.fetch.response.max.bytes}. */
-    static final int RESPONSE_UPFRONT_BYTES = 16 << 20;
+    /** Covers the largest response to a follower, with the default of {@code replica.fetch.response.max.bytes}. */
+    static final int RESPONSE_UPFRONT_BYTES = 24 << 20;
+
+    /** The result of {@link #nextApiKey} before the key has arrived. */
+    public static final int NO_API_KEY = Integer.MIN_VALUE;
 
     private static final int REQUEST_UPFRONT_BYTES = 64 << 10;
     private static final short TLS_HANDSHAKE = 0x1603;
@@ -34,6 +37,9 @@ public final class FrameReceiver {
     /** How much of a frame's announced length is allocated before the bytes have arrived. */
     private final int upfrontBytes;
     private WireLimits limits;
+
+    /** Replaces {@link #upfrontBytes} for the next frame, if it is more. */
+    private int expectedBytes;
 
     /** Received bytes that are not yet returned as a frame; the socket appends to them. */
     private @Nullable ByteBuf buffer;
@@ -119,6 +125,8 @@ public final class FrameReceiver {
         if (current == null)
             return null;
         ByteBuf frame = Framer.next(current, limits);
+        if (frame != null)
+            expectedBytes = 0;
         if (!current.isReadable()) {
             adaptSize(current);
             current.release();
@@ -138,6 +146,31 @@ public final class FrameReceiver {
             return false;
         int length = Framer.peekLength(current, limits);
         return length != Framer.INCOMPLETE && current.readableBytes() >= Framer.PREFIX_BYTES + length;
+    }
+
+    /**
+     * Returns the length that the next frame announces, or {@link Framer#INCOMPLETE}.
+     *
+     * @throws io.tidemark.common.wire.MalformedFrame if the length is invalid
+     */
+    public int nextLength() {
+        return buffer == null ? Framer.INCOMPLETE : Framer.peekLength(buffer, limits);
+    }
+
+    /** Returns the API key with which the next frame begins, or {@link #NO_API_KEY}. */
+    public int nextApiKey() {
+        return buffer == null || buffer.readableBytes() < Framer.PREFIX_BYTES + Short.BYTES ? NO_API_KEY
+                : buffer.getShort(buffer.readerIndex() + Framer.PREFIX_BYTES);
+    }
+
+    /** Allows this much of the next frame to be allocated before it has arrived, since its memory is reserved. */
+    public void expect(int bytes) {
+        expectedBytes = Framer.PREFIX_BYTES + bytes;
+    }
+
+    /** Makes the next first buffer as small as that of a new connection. */
+    public void shrinkFirstBuffer() {
+        firstBytes = FIRST_BUFFER_BYTES;
     }
 
     /** Returns whether the received bytes begin with a TLS handshake: its type, 22, and a version 3.x. */
@@ -172,7 +205,8 @@ public final class FrameReceiver {
         adaptSize(full);
         // Bytes from TLS may hold several frames, of which the first one is complete and tells nothing of the rest.
         int wanted = whole > received ? whole : 2 * received;
-        int capacity = Math.max(firstBytes, Math.min(wanted, Math.max(upfrontBytes, 2 * received)));
+        int allowed = Math.max(Math.max(upfrontBytes, expectedBytes), 2 * received);
+        int capacity = Math.max(firstBytes, Math.min(wanted, allowed));
         if (!DirectMemory.hasRoomFor(capacity))
             throw NoMemoryForFrame.logged(whole);
         ByteBuf larger = allocator.directBuffer(capacity, capacity);

@@ -1,0 +1,60 @@
+package io.tidemark.broker.net.memory;
+
+import io.tidemark.common.port.Shard;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The memory for the frames of all connections ({@code queued.max.request.bytes}), in lanes. Safe on any thread. */
+public final class FrameMemory {
+    static final int MAX_SMALL_BYTES = 128 << 10;
+
+    /** Twice what clients send at most by default. Larger frames might not fit into a shard's part of the memory. */
+    public static final int MAX_ORDINARY_BYTES = 2 << 20;
+
+    private record ShardLanes(MemoryLane smallWrites, MemoryLane largeWrites, MemoryLane others) {}
+
+    private final Map<Shard, ShardLanes> lanes = new HashMap<>();
+    private final MemoryLane oversized;
+
+    /** Gives half of the bytes to large writes, a quarter to oversized frames, and an eighth to each other lane. */
+    public FrameMemory(long bytes, List<? extends Shard> shards) {
+        long part = bytes / shards.size();
+        for (Shard each : shards)
+            lanes.put(each, new ShardLanes(new MemoryLane(each, part / 8), new MemoryLane(each, part / 2),
+                    new MemoryLane(each, part / 8)));
+        oversized = new MemoryLane(shards.getFirst(), bytes / 4);
+    }
+
+    /**
+     * Requests the memory for a frame. On the connection's shard.
+     *
+     * @param user whose share it counts towards
+     * @param isWrite whether it is a Produce request, which may keep its memory until followers have made room
+     * @param whenGranted runs on that shard, unless the reservation is granted at once or released first
+     */
+    public FrameReservation reserve(Shard shard, String user, int bytes, boolean isWrite, Runnable whenGranted) {
+        FrameReservation reservation = new FrameReservation(laneOf(shard, bytes, isWrite), shard, user, bytes,
+                whenGranted);
+        reservation.request();
+        return reservation;
+    }
+
+    private MemoryLane laneOf(Shard shard, int bytes, boolean isWrite) {
+        if (bytes > MAX_ORDINARY_BYTES)
+            return oversized;
+        ShardLanes own = Objects.requireNonNull(lanes.get(shard));
+        if (!isWrite)
+            return own.others;
+        return bytes <= MAX_SMALL_BYTES ? own.smallWrites : own.largeWrites;
+    }
+
+    /** Returns the reserved bytes of all lanes. */
+    public long usedBytes() {
+        long used = oversized.usedBytes();
+        for (ShardLanes each : lanes.values())
+            used += each.smallWrites.usedBytes() + each.largeWrites.usedBytes() + each.others.usedBytes();
+        return used;
+    }
+}

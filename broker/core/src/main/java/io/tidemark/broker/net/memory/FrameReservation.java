@@ -1,0 +1,76 @@
+package io.tidemark.broker.net.memory;
+
+import io.tidemark.common.port.Shard;
+
+/** The memory of one frame, or its place in the queue for it. Owned by the connection's shard. */
+public final class FrameReservation {
+    private final MemoryLane lane;
+    private final Shard shard;
+    private final String user;
+    private final int bytes;
+    private final Runnable whenGranted;
+    private boolean isGranted;
+    private boolean hasWaited;
+    private boolean isStalled;
+    private boolean isReleased;
+
+    FrameReservation(MemoryLane lane, Shard shard, String user, int bytes, Runnable whenGranted) {
+        this.lane = lane;
+        this.shard = shard;
+        this.user = user;
+        this.bytes = bytes;
+        this.whenGranted = whenGranted;
+    }
+
+    String user() {
+        return user;
+    }
+
+    public int bytes() {
+        return bytes;
+    }
+
+    public boolean isGranted() {
+        return isGranted;
+    }
+
+    /** Returns whether it was not granted at once. */
+    public boolean hasWaited() {
+        return hasWaited;
+    }
+
+    void request() {
+        isGranted = lane.shard().inShard() && lane.tryGrant(this);
+        hasWaited = !isGranted;
+        if (hasWaited)
+            lane.shard().dispatch(() -> lane.enqueue(this), () -> {});
+    }
+
+    /** Called on the lane's shard when its turn has come. */
+    void onGranted() {
+        shard.dispatch(() -> {
+            isGranted = true;
+            if (!isReleased)
+                whenGranted.run();
+        }, () -> {});
+    }
+
+    /** Sets whether the client has stopped sending the frame. */
+    public void setStalled(boolean isNowStalled) {
+        if (isNowStalled != isStalled)
+            lane.addStalled(isNowStalled ? bytes : -bytes);
+        isStalled = isNowStalled;
+    }
+
+    /** Returns whether it is one of the stalled frames that keep others waiting. */
+    public boolean isInTheWay() {
+        return isStalled && lane.isCloggedByStalled();
+    }
+
+    /** Returns the memory, or leaves the queue. Must be called once. */
+    public void release() {
+        isReleased = true;
+        setStalled(false);
+        lane.shard().dispatch(() -> lane.release(this), () -> {});
+    }
+}

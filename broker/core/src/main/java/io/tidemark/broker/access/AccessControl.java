@@ -266,10 +266,10 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
             responder.closeConnection();
         }
 
-@Override
-public void releaseFrame() {
-responder.releaseFrame();
-}
+        @Override
+        public void releaseFrame() {
+            responder.releaseFrame();
+        }
 
         @Override
         public void closeConnection() {

@@ -14,7 +14,8 @@ public record BrokerRecognition(Authorization authorization) implements RequestF
     public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(ApiHandler<Q, R> api,
             RequestHandler<Q, R> next) {
         return (request, responder) -> {
-            if (!request.connection().isBroker() && api.isInterBroker(request) && authorization.isBroker(request))
+            if (!request.connection().isBroker() && api.isInterBroker(request)
+                    && authorization.isBroker(request))
                 request.connection().markAsBroker();
             next.handle(request, responder);
         };

@@ -29,10 +29,10 @@ record PluginResponder<R extends ApiMessage>(AuthorizerPlugin plugin, Shard shar
         responder.respondNothing();
     }
 
-@Override
-public void releaseFrame() {
-responder.releaseFrame();
-}
+    @Override
+    public void releaseFrame() {
+        responder.releaseFrame();
+    }
 
     @Override
     public void closeConnection() {

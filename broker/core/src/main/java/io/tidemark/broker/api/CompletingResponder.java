@@ -22,10 +22,10 @@ public record CompletingResponder<R extends ApiMessage>(Responder<R> responder,
         responder.respondNothing();
     }
 
-@Override
-public void releaseFrame() {
-responder.releaseFrame();
-}
+    @Override
+    public void releaseFrame() {
+        responder.releaseFrame();
+    }
 
     @Override
     public void closeConnection() {

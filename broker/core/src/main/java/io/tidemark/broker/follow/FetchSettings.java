@@ -1,10 +1,10 @@
 package io.tidemark.broker.follow;
 
 import io.tidemark.common.config.ConfigSource;
-import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.port.Backoff;
 
 /**
@@ -81,7 +81,8 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
 
     /** Returns the settings for a growing fetch of this size. */
     FetchSettings grownTo(int bytes) {
-        return new FetchSettings(maxWaitMs, minBytes, bytes, Math.min(bytes, growth.partitionBytes()), maxBackoffMs,
+        return new FetchSettings(maxWaitMs, minBytes, bytes, Math.min(bytes, growth.partitionBytes()),
+                maxBackoffMs,
                 growth);
     }
 

@@ -88,7 +88,8 @@ final class FetchSizer {
         double factor = receivedBytes < size / FULL_ONE_IN ? 1
                 : Math.clamp(targetNanos() / (double) Math.max(1, nowNanos - sentNanos), 0.5, 2);
         sentNanos = nowNanos;
-        long wanted = Math.max(Math.min((long) (size * factor), memoryBytes), (long) MIN_BYTES * lane.weight());
+        long wanted = Math.max(Math.min((long) (size * factor), memoryBytes),
+                (long) MIN_BYTES * lane.weight());
         size = (int) Math.min(wanted, settings.maxBytesOf(lane));
         // Clients' largest batches have just under 1 MiB, and the part of a batch that ends a response is sent again.
         return size > MIN_BYTES ? size - size % MIN_BYTES : size;

@@ -104,8 +104,8 @@ final class LeaderFetcher {
         this.context = context;
         this.leader = leader;
         this.lane = lane;
- this.settings = context.settings();
- this.sizer = new FetchSizer(settings, lane, context.clock());
+        this.settings = context.settings();
+        this.sizer = new FetchSizer(settings, lane, context.clock());
         this.owner = owner;
     }
 
@@ -465,6 +465,7 @@ final class LeaderFetcher {
 
     @Override
     public String toString() {
-        return "the fetcher of %d partitions in lane %s from broker %d".formatted(followed.size(), lane, leader);
+        return "the fetcher of %d partitions in lane %s from broker %d".formatted(followed.size(), lane,
+                leader);
     }
 }

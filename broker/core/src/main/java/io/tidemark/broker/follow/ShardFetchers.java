@@ -1,10 +1,10 @@
 package io.tidemark.broker.follow;
 
-import io.tidemark.common.port.DirectMemory;
-import io.tidemark.common.port.Clock;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.DirectMemory;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -30,7 +30,8 @@ public final class ShardFetchers implements FetchSchedule {
      * @param brokerEpoch this broker's epoch in the newest metadata image
      * @param contact records which leaders do not answer
      */
-    record Context(Shard shard, Clock clock, int brokerId, LongSupplier brokerEpoch, BrokerAddresses addresses,
+    record Context(Shard shard, Clock clock, int brokerId, LongSupplier brokerEpoch,
+            BrokerAddresses addresses,
             BrokerConnector connector,
             FetchSettings settings, LeaderContact contact) {
         /** Whether this broker is in the ISR of a partition. */
@@ -69,7 +70,8 @@ public final class ShardFetchers implements FetchSchedule {
             return;
         PartitionKey key = PartitionKey.of(partition.id());
         LeaderFetcher fetcher = bySource
-                .computeIfAbsent(new Source(next.leader(), laneOf(next.leader(), key, partition)), this::create);
+                .computeIfAbsent(new Source(next.leader(), laneOf(next.leader(), key, partition)),
+                        this::create);
         LeaderFetcher before = byPartition.put(key, fetcher);
         if (before != null && before != fetcher)
             before.forget(key);
@@ -79,7 +81,8 @@ public final class ShardFetchers implements FetchSchedule {
     private FetchLane laneOf(int leader, PartitionKey key, Partition partition) {
         if (!context.isInSync(partition))
             return FetchLane.CATCHING_UP;
-        LeaderFetcher bulk = lastBulkMs.containsKey(key) ? bySource.get(new Source(leader, FetchLane.BULK)) : null;
+        LeaderFetcher bulk = lastBulkMs.containsKey(key) ? bySource.get(new Source(leader, FetchLane.BULK))
+                : null;
         return bulk != null && bulk.isConnected() ? FetchLane.BULK : FetchLane.LIGHT;
     }
 
@@ -117,9 +120,11 @@ public final class ShardFetchers implements FetchSchedule {
                 return;
             if (context.settings().isBulk(bytes)) {
                 lastBulkMs.put(key, context.clock().monotonicMs());
-                bySource.computeIfAbsent(new Source(source.leader, FetchLane.BULK), ShardFetchers.this::create)
+                bySource.computeIfAbsent(new Source(source.leader, FetchLane.BULK),
+                        ShardFetchers.this::create)
                         .connectAhead();
-            } else if (lastBulkMs.get(key) instanceof Long atMs && context.clock().monotonicMs() - atMs > BULK_MS)
+            } else if (lastBulkMs.get(key) instanceof Long atMs
+                    && context.clock().monotonicMs() - atMs > BULK_MS)
                 lastBulkMs.remove(key);
         }
 

@@ -146,7 +146,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private void setPrincipal(KafkaPrincipal client) {
         principal = client;
         if (!isBroker)
- user = client.equals(KafkaPrincipal.ANONYMOUS) ? remoteAddress().getHostAddress() : client.toString();
+            user = client.equals(KafkaPrincipal.ANONYMOUS) ? remoteAddress().getHostAddress()
+                    : client.toString();
     }
 
     /** Returns whose share of the memory the connection uses: its principal's, or without one its address's. */

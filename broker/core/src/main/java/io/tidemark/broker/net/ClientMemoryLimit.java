@@ -1,20 +1,19 @@
 package io.tidemark.broker.net;
 
-import java.util.Iterator;
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.function.Supplier;
 import io.tidemark.common.port.Shard;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * Limits the memory that only clients can free: long polls, or unread responses. Above the limit, connections that make
@@ -59,7 +58,7 @@ final class ClientMemoryLimit {
         private final AtomicLong left = new AtomicLong();
 
         private Share(Supplier<String> user, Runnable close) {
- this.user = user;
+            this.user = user;
             this.close = close;
         }
 

@@ -91,7 +91,8 @@ final class ConnectionMemory {
     private boolean needsReservation(boolean isWrite) {
         if (receiver.hasFrame())
             return isWrite && keptBytes + receiver.nextLength() > FrameReceiver.FIRST_BUFFER_BYTES;
-        return receiver.partialBytes() >= FrameReceiver.FIRST_BUFFER_BYTES && (isWrite || !connection.isBroker());
+        return receiver.partialBytes() >= FrameReceiver.FIRST_BUFFER_BYTES
+                && (isWrite || !connection.isBroker());
     }
 
     /** Returns whether there is memory to read the next frame, and to handle it. */

@@ -1,7 +1,7 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.broker.net.ConnectionMemory.ReceivedFrame;
 import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.net.ConnectionMemory.ReceivedFrame;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.common.sasl.LoginThreads;
@@ -91,7 +91,8 @@ final class RequestDispatch {
             }
             case DecodedRequest.NodeStatus request -> {
                 Responder<ApiMessage> responder = responses.tryAdd(
-                        new UnansweredRequest.OfNodeStatus(request.correlationId()), frame, request.heapBytes());
+                        new UnansweredRequest.OfNodeStatus(request.correlationId()), frame,
+                        request.heapBytes());
                 if (responder != null)
                     context.listener().onNodeStatus(connection, request.body(), responder);
             }

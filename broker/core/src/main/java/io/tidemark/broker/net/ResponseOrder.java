@@ -1,7 +1,6 @@
 package io.tidemark.broker.net;
 
 import io.tidemark.broker.net.ConnectionMemory.ReceivedFrame;
-import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.common.wire.DecodedRequest;
@@ -38,7 +37,7 @@ final class ResponseOrder {
         private long heapBytes;
 
         PendingRequest(UnansweredRequest request, @Nullable ReceivedFrame frame) {
- this.frame = frame;
+            this.frame = frame;
             this.request = request;
         }
 

@@ -55,7 +55,8 @@ public final class ToolNetwork {
                 Math.min(node.requestMemoryBytes(), REQUEST_MEMORY_BYTES), node.maxIdleMs(),
                 node.maxFrameMs(), node.maxLoginMs());
         ListenerContext context = new ListenerContext(connections.listener().name(), clock, limits,
-                new RequestMemory(limits.requestMemoryBytes(), Runtime.getRuntime().maxMemory(), shards.all()),
+                new RequestMemory(limits.requestMemoryBytes(), Runtime.getRuntime().maxMemory(),
+                        shards.all()),
                 new ClientMemoryLimit(NetLimits.MIN_UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
                 ClientNetwork.decoder(limits, served), new ResponseEncoder(PooledByteBufAllocator.DEFAULT),
                 requests,

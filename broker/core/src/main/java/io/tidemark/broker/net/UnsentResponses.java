@@ -1,11 +1,5 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.broker.net.frame.FrameReceiver;
-import io.tidemark.common.status.NodeStatusApi;
-import org.apache.kafka.common.protocol.ApiKeys;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Set;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,10 +7,16 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.SendPart;
 import java.io.IOException;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +35,8 @@ final class UnsentResponses {
      */
     private static final Set<Integer> URGENT_KEYS = Stream.concat(
             Stream.of(FrameReceiver.NO_API_KEY, (int) NodeStatusApi.KEY),
-            Stream.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE, ApiKeys.PRODUCE,
+            Stream.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE,
+                    ApiKeys.PRODUCE,
                     ApiKeys.HEARTBEAT, ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_HEARTBEAT,
                     ApiKeys.STREAMS_GROUP_HEARTBEAT, ApiKeys.OFFSET_COMMIT, ApiKeys.END_TXN,
                     ApiKeys.WRITE_TXN_MARKERS).map(key -> (int) key.id))

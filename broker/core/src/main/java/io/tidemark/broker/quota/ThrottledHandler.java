@@ -119,10 +119,10 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
             responder.respondNothing();
         }
 
-@Override
-public void releaseFrame() {
-responder.releaseFrame();
-}
+        @Override
+        public void releaseFrame() {
+            responder.releaseFrame();
+        }
 
         @Override
         public void closeConnection() {

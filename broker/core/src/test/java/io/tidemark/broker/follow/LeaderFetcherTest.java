@@ -48,9 +48,12 @@ class LeaderFetcherTest {
     private final SimulatedShard shard = process.shard("shard");
     private final SimulatedDisk disk = new SimulatedDisk(1);
     private final LeaderContact contact = new LeaderContact(scheduler.clock());
-    private final ShardFetchers fetchers = new ShardFetchers(new ShardFetchers.Context(shard, scheduler.clock(), SELF, () -> 10,
-            this::addressOf, (_, _, _, listener) -> connected(listener),
-            new FetchSettings(MAX_WAIT_MS, 1, MAX_BYTES, MAX_BYTES, 1_000, new FetchSettings.GrowthLimits(MAX_BYTES, MAX_BYTES, MAX_BYTES)), contact));
+    private final ShardFetchers fetchers = new ShardFetchers(
+            new ShardFetchers.Context(shard, scheduler.clock(), SELF, () -> 10,
+                    this::addressOf, (_, _, _, listener) -> connected(listener),
+                    new FetchSettings(MAX_WAIT_MS, 1, MAX_BYTES, MAX_BYTES, 1_000,
+                            new FetchSettings.GrowthLimits(MAX_BYTES, MAX_BYTES, MAX_BYTES)),
+                    contact));
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final LogStore store = SimulatedReplicas.store(SELF, disk, scheduler.clock(),
             new SeededRandomness(1),
@@ -158,23 +161,52 @@ class LeaderFetcherTest {
         assertThat(lastRequest().topics()).hasSize(1);
     }
 
+    @Test
+    void heavilyWrittenPartitionHasAnotherConnectionUntilItCalmsDown() {
+        assign(openPartition(new TopicIdPartition(ID.topicId(), 1, "t")), LEADER, BrokerIds.of(SELF, LEADER));
+        isReachable = true;
+        passMs(2_000);
+        SentRequest light = requests.getLast();
+        answer(light, 500_000);
+        SentRequest bulk = lastRequestAt(1);
+        assertThat(bulk.connection()).isNotEqualTo(light.connection());
+
+        passMs(ShardFetchers.BULK_MS + 1);
+        answer(bulk, 100);
+        SentRequest waiting = requests.stream().filter(each -> each.connection() == light.connection())
+                .toList()
+                .getLast();
+        shard.run(() -> waiting.response().accept(new FetchResponseData().setSessionId(1)));
+        passMs(1);
+        assertThat(lastRequestAt(2).connection()).isEqualTo(light.connection());
+    }
+
+    private SentRequest lastRequestAt(long offset) {
+        return requests.stream().filter(each -> each.request().topics().stream()
+                .anyMatch(topic -> topic.partitions().getFirst().fetchOffset() == offset)).toList().getLast();
+    }
+
     private FetchRequestData lastRequest() {
         return requests.getLast().request();
     }
 
     /** Answers the last request with one record of this size. */
     private void answer(int bytes) {
+        int before = requests.size();
+        answer(requests.getLast(), bytes);
+        assertThat(requests).hasSize(before + 1);
+    }
+
+    private void answer(SentRequest request, int bytes) {
         long offset = partition.log().logEndOffset();
         MemoryRecords records = MemoryRecords.withRecords(offset, Compression.NONE, epoch,
                 new SimpleRecord(new byte[bytes]));
         FetchableTopicResponse topic = new FetchableTopicResponse().setTopicId(ID.topicId());
         topic.partitions().add(new PartitionData().setHighWatermark(offset).setLogStartOffset(0)
                 .setRecords(records));
-        int before = requests.size();
-        shard.run(() -> requests.getLast().response()
+        shard.run(() -> request.response()
                 .accept(new FetchResponseData().setSessionId(1).setResponses(List.of(topic))));
         passMs(1);
-        assertThat(requests).hasSize(before + 1);
     }
 
     private RequestLink connected(BrokerLink.Listener listener) {

@@ -1,9 +1,9 @@
 package io.tidemark.broker.follow;
 
-import io.tidemark.common.port.Clock;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.peer.BrokerAddresses;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.sim.SimulatedClock;
 import java.util.function.BiFunction;
@@ -24,7 +24,8 @@ public final class SimulatedFetchers {
             BiFunction<String, BrokerLink.Listener, RequestLink> connector) {
         return new ShardFetchers(new ShardFetchers.Context(shard, clock, brokerId, brokerEpoch, addresses,
                 (_, host, _, listener) -> connector.apply(host, listener),
-                new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200, new FetchSettings.GrowthLimits(maxBytes, maxBytes, maxBytes)),
+                new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200,
+                        new FetchSettings.GrowthLimits(maxBytes, maxBytes, maxBytes)),
                 new LeaderContact(new SimulatedClock())));
     }
 }

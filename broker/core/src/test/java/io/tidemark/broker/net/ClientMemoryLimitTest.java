@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.DefaultFileRegion;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.sim.SimulatedScheduler;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -101,7 +105,7 @@ class ClientMemoryLimitTest {
     @Test
     void incompleteFramesAreEvictedForCompleteOnes() throws Exception {
         NetLimits limits = new NetLimits(100_000, 200_000, 0, 60_000, 30_000);
-        try (TestNetwork network = new TestNetwork(limits, MANY);
+        try (TestNetwork network = new TestNetwork(limits, MANY, 1, SystemClock.INSTANCE);
                 RawClient one = network.client();
                 RawClient two = network.client();
                 RawClient good = network.client()) {
@@ -112,6 +116,58 @@ class ClientMemoryLimitTest {
             network.request(0).responder().respondNothing();
             assertThat(network.requests.getFirst().request().correlationId()).isEqualTo(3);
         }
+    }
+
+    @Test
+    void connectionWithUnwrittenRecordsIsNotReadUntilTheyAreWritten() throws Exception {
+        NetLimits limits = new NetLimits(2 << 20, 128 << 20, 0, 60_000, 30_000);
+        try (TestNetwork network = new TestNetwork(limits, MANY); RawClient client = network.client()) {
+            client.send(produce(1, NetLimits.MAX_UNWRITTEN_BYTES));
+            client.send(produce(2, 10));
+            network.request(0);
+            assertThat(client.staysSilentFor(200)).isTrue();
+            assertThat(network.requests).hasSize(1);
+
+            network.request(0).responder().releaseFrame();
+            network.request(1).responder().respondNothing();
+            network.request(0).responder().respondNothing();
+        }
+    }
+
+    @Test
+    void heartbeatsAndBrokersDoNotWaitForTheUnreadResponsesOfOthers() throws Exception {
+        try (TestNetwork network = new TestNetwork(LIMITS, MANY);
+                RawClient broker = network.client();
+                RawClient member = network.client()) {
+            network.sender = ClientConnection::markAsBroker;
+            broker.send(metadata(0));
+            network.request(0);
+            network.sender = _ -> {};
+            ClientMemoryLimit.Share unread = network.unsent.share(() -> "slow", () -> {});
+            unread.set(2 << 20, 0);
+
+            member.send(RawClient.frame(ApiKeys.HEARTBEAT, (short) 4, 1, new HeartbeatRequestData()));
+            member.send(metadata(3));
+            assertThat(network.request(1).request().correlationId()).isEqualTo(1);
+            broker.send(metadata(2));
+            assertThat(network.request(2).request().correlationId()).isEqualTo(2);
+            unread.set(0, 0);
+            assertThat(network.request(3).request().correlationId()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void userWhoFillsTheHeapNeitherKeepsOthersOutNorGetsThemClosed() {
+        var shard = new SimulatedScheduler(1).process("broker").shard("shard");
+        RequestMemory memory = new RequestMemory(1, 64 << 20, List.of(shard));
+        List<String> closed = new ArrayList<>();
+        memory.decoded().share(() -> "shop", () -> closed.add("shop")).set(100_000, 0);
+        memory.decoded().share(() -> "greedy", () -> closed.add("greedy")).set(16 << 20, 1);
+
+        assertThat(memory.hasHeapFor(100_000, "greedy", false)).isFalse();
+        assertThat(memory.hasHeapFor(100_000, "shop", false)).isTrue();
+        memory.decoded().closeStalled(shard, 2_000_000_000L);
+        assertThat(closed).containsExactly("greedy");
     }
 
     @Test

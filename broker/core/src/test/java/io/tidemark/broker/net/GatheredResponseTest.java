@@ -143,7 +143,7 @@ class GatheredResponseTest {
                 RawClient client = new TlsClient(authority, null).connect(network.port())) {
             client.send(fetch(0));
             TestNetwork.ReceivedRequest request = network.request(0);
-            ClientMemoryLimit.Share others = network.unsent.share(() -> {});
+            ClientMemoryLimit.Share others = network.unsent.share(() -> "user", () -> {});
             others.set(MAX_BYTES, SystemClock.INSTANCE.monotonicNanos());
 
             request.responder().respond(response(region(log)));

@@ -1,7 +1,5 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.sim.SimulatedScheduler;
-import java.util.List;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.security.ConnectionSecurity;
@@ -10,7 +8,9 @@ import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.tls.NodeTls;
+import io.tidemark.sim.SimulatedScheduler;
 import java.io.IOException;
+import java.util.List;
 
 /** Creates connections for requests that a simulation passes directly to handlers. */
 public final class SimulatedClient {
@@ -21,7 +21,8 @@ public final class SimulatedClient {
     public static ClientConnection connection() {
         ListenerContext context = new ListenerContext("PLAINTEXT", SystemClock.INSTANCE,
                 new NetLimits(1, 1, 0, 1, 30_000),
-                new RequestMemory(1, 1, List.of(new SimulatedScheduler(1).process("broker").shard("shard"))), new ClientMemoryLimit(1, 1), null, null, null, null, null,
+                new RequestMemory(1, 1, List.of(new SimulatedScheduler(1).process("broker").shard("shard"))),
+                new ClientMemoryLimit(1, 1), null, null, null, null, null,
                 plaintext());
         return new ClientConnection(new EmbeddedChannel(), null, context, null);
     }

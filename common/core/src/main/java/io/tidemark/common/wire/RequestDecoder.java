@@ -78,6 +78,7 @@ public final class RequestDecoder {
                 apiKey.requestHeaderVersion(version), in);
         ApiMessage body = MessageReader.readBody(apiKey.messageType.newRequest(),
                 apiKey.messageType.requestSchemas()[version], version, in);
-        return new Request(apiKey, header, body, in.values() * WireLimits.RETAINED_BYTES_PER_VALUE, in.hasViews());
+        return new Request(apiKey, header, body, in.values() * WireLimits.RETAINED_BYTES_PER_VALUE,
+                in.hasViews());
     }
 }

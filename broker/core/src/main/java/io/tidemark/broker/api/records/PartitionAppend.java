@@ -122,8 +122,8 @@ final class PartitionAppend implements ProduceListener {
 
     @Override
     public void recordsDone() {
- request.recordsDone();
-}
+        request.recordsDone();
+    }
 
     @Override
     public void answered(ProduceResult result) {

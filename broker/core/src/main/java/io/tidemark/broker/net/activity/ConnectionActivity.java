@@ -190,8 +190,10 @@ public final class ConnectionActivity {
     /** Names the client in a few words, such as {@code loader (User:etl) from 10.0.0.7}. Safe on any thread. */
     public String label() {
         KafkaPrincipal principal = client.principal();
-        String user = principal.equals(KafkaPrincipal.ANONYMOUS) ? "" : " (" + shorten(principal.toString()) + ")";
-        return (clientId.isEmpty() ? "a client" : clientId) + user + " from " + client.remoteAddress().getHostAddress();
+        String user = principal.equals(KafkaPrincipal.ANONYMOUS) ? ""
+                : " (" + shorten(principal.toString()) + ")";
+        return (clientId.isEmpty() ? "a client" : clientId) + user + " from "
+                + client.remoteAddress().getHostAddress();
     }
 
     boolean hasFailed() {

@@ -34,7 +34,8 @@ public final class FrameMemory {
      * @param isWrite whether it is a Produce request, which may keep its memory until followers have made room
      * @param whenGranted runs on that shard, unless the reservation is granted at once or released first
      */
-    public FrameReservation reserve(Shard shard, String user, int bytes, boolean isWrite, Runnable whenGranted) {
+    public FrameReservation reserve(Shard shard, String user, int bytes, boolean isWrite,
+            Runnable whenGranted) {
         FrameReservation reservation = new FrameReservation(laneOf(shard, bytes, isWrite), shard, user, bytes,
                 whenGranted);
         reservation.request();

@@ -1,0 +1,110 @@
+package io.tidemark.broker.api.records;
+
+import static io.tidemark.broker.api.TestRequests.BY_NAME_VERSION;
+import static io.tidemark.broker.api.TestRequests.T0;
+import static io.tidemark.broker.api.TestRequests.part;
+import static io.tidemark.broker.api.TestRequests.produce;
+import static io.tidemark.broker.api.TestRequests.to;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.RawClient;
+import io.tidemark.broker.net.Waits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each test begins with a partition whose window is full, on a broker with memory for one write of each size. */
+class HeldBackProduceTest {
+    private static final int WINDOW = 5;
+
+    @TempDir
+    private Path root;
+    private TestBroker broker;
+    private RawClient loader;
+    private Uuid id;
+
+    @BeforeEach
+    void fillTheWindow() throws Exception {
+        broker = new TestBroker(root, "queued.max.request.bytes=1100000", "socket.request.max.bytes=1100000");
+        id = broker.topicOn("t", TestBroker.SELF, TestBroker.OTHER);
+        broker.setOnTopic("t", "min.insync.replicas", "2");
+        loader = broker.connect();
+        for (int i = 0; i < WINDOW; i++)
+            send(loader, -1, 1_000_000);
+        Waits.until("the frames are freed before their responses",
+                () -> broker.endOf("t", 0) == WINDOW && broker.requestBytes() == 0);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        loader.close();
+        broker.close();
+    }
+
+    private void send(RawClient client, int acks, int bytes) throws IOException {
+        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE,
+                new SimpleRecord(T0, new byte[bytes]));
+        client.send(
+                broker.frame(ApiKeys.PRODUCE, BY_NAME_VERSION, produce(acks, to("t", id, part(0, records)))));
+    }
+
+    private void followerReaches(long offset) throws Exception {
+        Waits.until("the leader has offset " + offset, () -> broker.endOf("t", 0) >= offset);
+        FetchResponseData response = broker.sendAndReceive(ApiKeys.FETCH, BY_NAME_VERSION,
+                new FetchRequestData().setReplicaId(TestBroker.OTHER).setTopics(List.of(new FetchTopic()
+                        .setTopic("t").setPartitions(List.of(new FetchPartition().setFetchOffset(offset))))));
+        assertThat(response.responses().getFirst().partitions().getFirst().highWatermark()).isEqualTo(offset);
+    }
+
+    @Test
+    void followerIsServedWhileHeldWritesFillTheMemory() throws Exception {
+        send(loader, -1, 1_000_000);
+        send(loader, -1, 120_000);
+        Waits.until("the memory is full", () -> broker.requestBytes() > 1_100_000);
+        assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);
+
+        followerReaches(WINDOW);
+        followerReaches(WINDOW + 2);
+        for (int i = 0; i < WINDOW + 2; i++) {
+            ProduceResponseData response = broker.receive(loader, ApiKeys.PRODUCE, BY_NAME_VERSION);
+            assertThat(response.responses().iterator().next().partitionResponses().getFirst().baseOffset())
+                    .isEqualTo(i);
+        }
+    }
+
+    @Test
+    void heldWriteIsDroppedWhenItsConnectionCloses() throws Exception {
+        try (RawClient client = broker.connect()) {
+            send(client, -1, 50_000);
+            Waits.until("it is held back", () -> broker.requestBytes() > 0);
+        }
+        Waits.until("it is dropped", () -> broker.requestBytes() == 0);
+        followerReaches(WINDOW);
+        assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);
+    }
+
+    @Test
+    void writesWithoutAcksAreAppendedAlthoughTheirConnectionHasClosed() throws Exception {
+        try (RawClient client = broker.connect()) {
+            for (int i = 0; i < 200; i++)
+                send(client, 0, 100);
+        }
+        followerReaches(WINDOW);
+        followerReaches(WINDOW + 200);
+    }
+}

@@ -1,0 +1,65 @@
+package io.tidemark.broker.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.sim.SimulatedClock;
+import org.junit.jupiter.api.Test;
+
+class FetchSizerTest {
+    private static final int MIB = 1 << 20;
+
+    private final SimulatedClock clock = new SimulatedClock();
+    private long memoryBytes = Long.MAX_VALUE;
+
+    private FetchSizer sizer(FetchLane lane, String... settings) {
+        return new FetchSizer(FetchSettings.of(NodeConfigs.of(settings), 256 * MIB), lane, clock);
+    }
+
+    /** Copies a backlog, and returns the last request's settings. */
+    private FetchSettings copy(FetchSizer sizer, int roundTripMs, int megabytesPerSecond) {
+        for (int i = 0; i < 100; i++) {
+            Runnable probe = sizer.isProbeDue() ? sizer.startProbe() : () -> {};
+            int bytes = sizer.next(memoryBytes).maxBytes();
+            clock.advanceMs(roundTripMs);
+            probe.run();
+            clock.advanceNanos(bytes * 1_000L / megabytesPerSecond);
+            sizer.received(bytes);
+        }
+        return sizer.next(memoryBytes);
+    }
+
+    @Test
+    void fetchesFollowTheRoundTripTimeAndTheRate() {
+        FetchSizer sizer = sizer(FetchLane.BULK);
+        assertThat(copy(sizer, 0, 300).maxPartitionBytes()).isEqualTo(MIB);
+        assertThat(copy(sizer, 30, 300).maxPartitionBytes()).isEqualTo(10 * MIB);
+        assertThat(copy(sizer, 30, 50).maxPartitionBytes()).isBetween(3 * MIB, 5 * MIB);
+        assertThat(copy(sizer, 30, 2).maxPartitionBytes()).isEqualTo(MIB);
+    }
+
+    @Test
+    void followersThatCatchUpFetchTwiceAsMuch() {
+        assertThat(copy(sizer(FetchLane.CATCHING_UP), 70, 300).maxBytes()).isEqualTo(20 * MIB);
+    }
+
+    @Test
+    void fetchesStayWithinTheirMemory() {
+        memoryBytes = 3 * MIB;
+        assertThat(copy(sizer(FetchLane.BULK), 70, 300).maxBytes()).isEqualTo(3 * MIB);
+    }
+
+    @Test
+    void sizesThatAnOperatorHasSetAreNotExceeded() {
+        FetchSettings grown = copy(sizer(FetchLane.CATCHING_UP, "replica.fetch.max.bytes=1048576",
+                "replica.fetch.response.max.bytes=4194304"), 70, 300);
+        assertThat(grown.maxPartitionBytes()).isEqualTo(MIB);
+        assertThat(grown.maxBytes()).isEqualTo(4 * MIB);
+    }
+
+    @Test
+    void onlyANearLeaderCollectsBatches() {
+        assertThat(copy(sizer(FetchLane.LIGHT), 0, 300).minBytes()).isGreaterThan(1);
+        assertThat(copy(sizer(FetchLane.LIGHT), 30, 300).minBytes()).isOne();
+    }
+}

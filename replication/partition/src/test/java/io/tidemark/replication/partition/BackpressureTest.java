@@ -1,0 +1,177 @@
+package io.tidemark.replication.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.replication.request.ProduceRequest;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class BackpressureTest {
+    private static final int ALL = ProduceRequest.ALL;
+    private static final int MB = 1_000_000;
+
+    /** The batches of 1 MB that fill the smallest shared window. */
+    private static final int FIRST_WINDOW = 5;
+
+    private final OneReplica it = new OneReplica();
+
+    @BeforeEach
+    void lead() {
+        it.lead(1, 1, 2, 3);
+    }
+
+    private TestWrite write(int acks) {
+        return new TestWrite(it.partition, acks, MB).admit(it);
+    }
+
+    private List<TestWrite> flood(int batches) {
+        return Stream.generate(() -> write(1)).limit(batches).toList();
+    }
+
+    private void followersReach(long offset) {
+        it.followerFetches(2, offset, 1);
+        it.followerFetches(3, offset, 1);
+    }
+
+    private BackpressureView view() {
+        return it.call(it.partition::backpressure);
+    }
+
+    @Test
+    void writesBeyondTheWindowWaitWithoutAnErrorAndKeepTheirOrder() {
+        List<TestWrite> writes = flood(12);
+        assertThat(it.log.logEndOffset()).isEqualTo(FIRST_WINDOW);
+        assertThat(writes.getLast().results.results).isEmpty();
+
+        followersReach(FIRST_WINDOW);
+        for (int i = 0; i < writes.size(); i++)
+            assertThat(writes.get(i).results.results.getFirst().baseOffset()).isEqualTo(i);
+    }
+
+    @Test
+    void windowGrowsWithTheRateOfReplicationUpToItsLimit() {
+        flood(100);
+        followersReach(it.log.logEndOffset());
+        assertThat(view().unreplicatedBytes()).isBetween(10L * MB, 20L * MB);
+        followersReach(it.log.logEndOffset());
+        followersReach(it.log.logEndOffset());
+        assertThat(view().unreplicatedBytes()).isBetween(32L << 20, 33L << 20);
+    }
+
+    @Test
+    void partitionsShareOneWindowAndTakeTurns() {
+        flood(20);
+        List<TestWrite> others = IntStream.rangeClosed(1, 3)
+                .mapToObj(each -> new TestWrite(it.openAnother(each), 1, MB).admit(it)).toList();
+        assertThat(others).noneMatch(each -> each.hasProceeded);
+        followersReach(3);
+        assertThat(others).allMatch(each -> each.hasProceeded);
+        assertThat(view().heldWrites()).isPositive();
+    }
+
+    @Test
+    void lightWriterOfAnotherPartitionDoesNotWait() {
+        flood(20);
+        assertThat(new TestWrite(it.openAnother(1), ALL, 16_000).admit(it).hasProceeded).isTrue();
+    }
+
+    @Test
+    void stalledPartitionReturnsTheSharedWindow() {
+        it.lead(1, 1, 2);
+        flood(FIRST_WINDOW);
+        TestWrite own = write(ALL);
+        TestWrite other = new TestWrite(it.openAnother(1), ALL, MB).admit(it);
+        it.passMs(2_600);
+        assertThat(other.hasProceeded).isTrue();
+        assertThat(own.hasProceeded).isFalse();
+    }
+
+    @Test
+    void abandonedWriteIsDroppedWithoutWaitingForItsTurn() {
+        flood(FIRST_WINDOW + 1);
+        TestWrite write = write(ALL);
+        write.isAbandoned = true;
+        it.passMs(100);
+        assertThat(write.isDropped).isTrue();
+        followersReach(FIRST_WINDOW);
+        assertThat(write.hasProceeded).isFalse();
+    }
+
+    @Test
+    void heldWriteIsRefusedBeforeItsAppendWhenTheLeadershipIsLost() {
+        TestWrite write = flood(10).getLast();
+        it.follow(2, 2);
+        assertThat(write.results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(view().unreplicatedBytes()).isZero();
+    }
+
+    @Test
+    void heldWriteIsRefusedBeforeItsAppendWhenTheIsrBecomesTooSmall() {
+        flood(FIRST_WINDOW);
+        TestWrite write = write(ALL);
+        it.lead(1, 1);
+        assertThat(write.results.error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+    }
+
+    @Test
+    void isolatedLeaderSendsHeldWritersAway() {
+        flood(FIRST_WINDOW);
+        TestWrite write = write(ALL);
+        it.isSessionExpired = true;
+        it.passMs(600);
+        assertThat(write.results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void silentFollowerIsRemovedForAHeldWriteWithAcksOne() {
+        TestWrite write = flood(FIRST_WINDOW + 1).getLast();
+        it.followerFetches(2, FIRST_WINDOW, 1);
+        it.passMs(500);
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 2);
+        it.accept();
+        assertThat(write.results.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void acksOneDoesNotWaitLongForAStoppedFollowerThatCannotBeRemoved() {
+        it.lead(1, 1, 2);
+        flood(FIRST_WINDOW);
+        TestWrite safe = write(ALL);
+        TestWrite quick = write(1);
+        it.passMs(2_600);
+        assertThat(quick.results.error()).isEqualTo(Errors.NONE);
+        assertThat(safe.hasProceeded).isFalse();
+    }
+
+    @Test
+    void backlogOfAnOutageSlowsWritersDownButDoesNotStopThem() {
+        it.lead(1, 1);
+        flood(50);
+        it.lead(1, 1, 2, 3);
+        flood(10);
+        assertThat(it.log.logEndOffset()).isEqualTo(50);
+        followersReach(9);
+        assertThat(it.log.logEndOffset()).isEqualTo(54);
+    }
+
+    @Test
+    void viewHasTheTimeHeldBackAndTheHeaviestWriter() {
+        flood(FIRST_WINDOW + 2);
+        TestWrite small = new TestWrite(it.partition, 1, 100);
+        small.writer = "shop";
+        small.admit(it);
+        it.passMs(300);
+        assertThat(view().heldWrites()).isEqualTo(3);
+        assertThat(view().heaviestWriter()).isEqualTo("loader");
+
+        followersReach(FIRST_WINDOW);
+        followersReach(it.log.logEndOffset());
+        it.passMs(10_000);
+        assertThat(view()).isEqualTo(new BackpressureView(0, 0, 300, false, ""));
+    }
+}

@@ -1,0 +1,126 @@
+package io.tidemark.replication.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.PartitionFetch;
+import io.tidemark.replication.request.ProduceRequest;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the ISR keeps followers that are busy, and loses those that are slow. */
+class IsrUnderLoadTest {
+    private static final int MIB = 1 << 20;
+
+    private final OneReplica it = new OneReplica();
+
+    private void sweep() {
+        it.run(() -> it.partition.checkLag(false));
+    }
+
+    private void produce(int records) {
+        for (int i = 0; i < records; i++)
+            it.produce(1);
+    }
+
+    @Test
+    void followerThatIsAlwaysAFewFetchesBehindStays() {
+        it.lead(1, 1, 2, 3);
+        produce(5);
+        for (int offset = 0; offset < 300; offset++) {
+            produce(1);
+            it.followerFetches(2, offset, 1);
+            it.followerFetches(3, offset, 1);
+            it.passMs(100);
+            sweep();
+        }
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void followerThatHasJustJoinedIsNotRemovedForItsPast() {
+        it.lead(1, 1, 2);
+        produce(3);
+        it.passMs(60_000);
+        it.followerFetches(2, 1, 1);
+        it.followerFetches(3, 1, 1);
+        it.accept();
+        it.followerFetches(2, 3, 1);
+        sweep();
+        assertThat(it.isr().size()).isEqualTo(3);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void laggingFollowerThatCopiesStaysIfMinInsyncReplicasNeedsIt() {
+        it.lead(1, 1, 2, 3);
+        produce(100);
+        for (int second = 1; second <= 12; second++) {
+            it.passMs(1_000);
+            it.followerFetches(2, second, 1);
+            it.followerFetches(3, 2L * second, 1);
+        }
+        sweep();
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 3);
+    }
+
+    @Test
+    void followerHasTimeToReceiveALargeResponse() {
+        it.lead(1, 1, 2, 3);
+        new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
+        it.followerFetches(2, 1, 1);
+        it.run(() -> it.partition.sentToFollower(3, MIB, MIB));
+        it.passMs(2_400);
+        assertThat(it.proposed).isEmpty();
+        it.passMs(200);
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 2);
+    }
+
+    @Test
+    void followerWhoseResponsesAreFilledByOtherPartitionsIsNotSilent() {
+        it.lead(1, 1, 2, 3);
+        it.followerFetches(3, 0, 1);
+        new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
+        it.followerFetches(2, 1, 1);
+        PartitionFetch withoutRoom = new PartitionFetch(new FetchReader.Follower(3, 30, 0), 0, 1,
+                PartitionFetch.NO_EPOCH, 0);
+        for (int i = 0; i < 20; i++) {
+            it.passMs(100);
+            it.run(() -> it.partition.fetchAgain(withoutRoom, false));
+        }
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void followerThatHoldsWritersBackAndIsMuchSlowerThanAnotherLeaves() {
+        saturateFor15Seconds(10, MIB);
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 2);
+    }
+
+    @Test
+    void followerThatIsHalfAsFastAsAnotherStays() {
+        saturateFor15Seconds(200, MIB);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void followerThatIsOnlyFurtherAwayStays() {
+        saturateFor15Seconds(10, 10 * MIB);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    /** Broker 3 takes 400 ms for each batch. */
+    private void saturateFor15Seconds(int msOfBroker2, int fetchBytesOfBroker3) {
+        it.lead(1, 1, 2, 3);
+        for (int i = 0; i < 100; i++)
+            new TestWrite(it.partition, 1, 1_000_000).admit(it);
+        for (int offset = 1; offset <= 15_000 / 400; offset++) {
+            it.run(() -> it.partition.sentToFollower(2, MIB, MIB));
+            it.run(() -> it.partition.sentToFollower(3, MIB, fetchBytesOfBroker3));
+            it.passMs(msOfBroker2);
+            it.followerFetches(2, it.log.logEndOffset(), 1);
+            it.passMs(400 - msOfBroker2);
+            it.followerFetches(3, offset, 1);
+            sweep();
+        }
+    }
+}

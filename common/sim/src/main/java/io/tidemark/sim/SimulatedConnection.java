@@ -23,7 +23,7 @@ public final class SimulatedConnection {
     private final SimulatedShard shard;
     private final SimulatedPipe out;
     private final Runnable whenProcessDies;
-    private final List<Object> unsent = new ArrayList<>();
+    private final List<Runnable> unsent = new ArrayList<>();
     private @Nullable SimulatedConnection peer;
     private @Nullable ConnectionEvents events;
 
@@ -55,12 +55,17 @@ public final class SimulatedConnection {
 
     /** Sends a message once the connection is open; drops it if the connection has ended. */
     public void send(Object message) {
+        send(message, 0);
+    }
+
+    /** As {@link #send(Object)}, for a message that takes its part of the link's bandwidth. */
+    public void send(Object message, int bytes) {
         shard.requireOwner(this);
         if (ended)
             return;
         switch (state) {
-            case CONNECTING -> unsent.add(message);
-            case OPEN -> transmit(message);
+            case CONNECTING -> unsent.add(() -> transmit(message, bytes));
+            case OPEN -> transmit(message, bytes);
             case OVER -> {
                 // The kernel knows of the end, but the process is not notified yet.
             }
@@ -107,15 +112,15 @@ public final class SimulatedConnection {
         if (state != State.CONNECTING)
             return;
         state = State.OPEN;
-        unsent.forEach(this::transmit);
+        unsent.forEach(Runnable::run);
         unsent.clear();
         notifyShard(ConnectionEvents::onOpen);
     }
 
-    private void transmit(Object message) {
+    private void transmit(Object message, int bytes) {
         SimulatedConnection to = peer;
         if (to != null)
-            out.push(() -> to.arrived(message));
+            out.push(bytes, () -> to.arrived(message));
     }
 
     private void arrived(Object message) {

@@ -37,6 +37,7 @@ public final class SimulatedNetwork {
     private final Set<SimulatedPipe> stalled = new LinkedHashSet<>();
     private final Set<Direction> cut = new HashSet<>();
     private final Map<Direction, LinkLatency> latencies = new HashMap<>();
+    private final Map<Direction, SharedBandwidth> bandwidths = new HashMap<>();
     private LinkLatency defaultLatency = LinkLatency.SAME_ROOM;
     private int datagramLostOneIn = 20;
     private int datagramDoubledOneIn = 10;
@@ -123,6 +124,14 @@ public final class SimulatedNetwork {
         latencies.put(new Direction(from.name(), to.name()), latency);
     }
 
+    /** Limits the bandwidth of one direction, for messages that are sent with a size. */
+    public void setBandwidth(SimulatedHost from, SimulatedHost to, long bytesPerSecond) {
+        if (bytesPerSecond < 1)
+            throw new IllegalArgumentException("the bandwidth must be positive: " + bytesPerSecond);
+        bandwidths.computeIfAbsent(new Direction(from.name(), to.name()), _ -> new SharedBandwidth(this))
+                .set(bytesPerSecond);
+    }
+
     /** Sets how many datagrams are lost and duplicated: one in this many. */
     public void datagrams(int lostOneIn, int doubledOneIn) {
         datagramLostOneIn = lostOneIn;
@@ -167,6 +176,15 @@ public final class SimulatedNetwork {
                     arrival.run();
             });
         }
+    }
+
+    /** Calls back when a message has left its host: at once, unless the bandwidth is limited. */
+    void transfer(Direction direction, int bytes, Runnable done) {
+        SharedBandwidth limited = bytes == 0 ? null : bandwidths.get(direction);
+        if (limited == null)
+            done.run();
+        else
+            limited.transfer(bytes, done);
     }
 
     long arrivalNanos(Direction direction) {

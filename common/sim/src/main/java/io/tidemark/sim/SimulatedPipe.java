@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedPipe {
     private record InFlight(long dueNanos, Runnable arrival) {}
 
+    private record Outgoing(int bytes, Runnable arrival) {}
+
     private final SimulatedNetwork network;
     private final SimulatedNetwork.Direction direction;
     private final Deque<InFlight> inFlight = new ArrayDeque<>();
+
+    /** The messages that wait for bandwidth; the first one is being sent. */
+    private final Deque<Outgoing> outgoing = new ArrayDeque<>();
     private Shard.@Nullable Timer timer;
     private boolean stalled;
     private long notBeforeNanos;
@@ -25,6 +30,28 @@ final class SimulatedPipe {
     }
 
     void push(Runnable arrival) {
+        push(0, arrival);
+    }
+
+    void push(int bytes, Runnable arrival) {
+        outgoing.add(new Outgoing(bytes, arrival));
+        if (outgoing.size() == 1)
+            sendFirst();
+    }
+
+    private void sendFirst() {
+        Outgoing first = outgoing.peek();
+        if (first == null)
+            return;
+        network.transfer(direction, first.bytes, () -> {
+            if (!outgoing.remove(first))
+                return;
+            propagate(first.arrival);
+            sendFirst();
+        });
+    }
+
+    private void propagate(Runnable arrival) {
         InFlight last = inFlight.peekLast();
         long due = network.arrivalNanos(direction);
         inFlight.add(new InFlight(last == null ? due : Math.max(due, last.dueNanos), arrival));
@@ -33,6 +60,7 @@ final class SimulatedPipe {
 
     /** Loses a random number of the last messages in flight: none, some, or all. */
     void loseTail() {
+        outgoing.clear();
         long kept = network.randomness().nextLong(inFlight.size() + 1L);
         while (inFlight.size() > kept)
             inFlight.removeLast();

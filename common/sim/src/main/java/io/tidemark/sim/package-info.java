@@ -39,6 +39,8 @@
  *   <li>When a connection breaks, the messages in flight arrive up to a random one and are lost from there on, in each
  *       direction. Both ends are notified, each with its own latency. The same happens when a process dies: its machine
  *       resets its connections, also those that the process had not accepted yet.
+ *   <li>A direction between two hosts may have a bandwidth, which its connections share equally. A message with a size
+ *       takes the time to send it, and then the latency.
  *   <li>A paused process keeps its connections, and its machine accepts new ones.
  *   <li>A connection to a port where no process listens is refused. Nothing passes a cut, no refusal and no reset
  *       either, even if only one direction is cut. When the cut heals, delayed messages and resets arrive.

@@ -1,9 +1,10 @@
 package io.tidemark.broker.follow;
 
-import io.tidemark.broker.net.link.BrokerLink;
-import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.peer.BrokerAddresses;
+import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.port.Shard;
 import io.tidemark.sim.SimulatedClock;
 import java.util.function.BiFunction;
@@ -11,21 +12,36 @@ import java.util.function.LongSupplier;
 
 /** Creates the fetchers of a simulated broker's followers, over simulated connections. */
 public final class SimulatedFetchers {
-    private SimulatedFetchers() {}
+    /** The size with which the fetches for heavily written partitions begin; no other fetches have it. */
+    public static final int FIRST_BULK_BYTES = FetchSizer.MIN_BYTES;
+
+    private static final long DIRECT_MEMORY_BYTES = 256L << 20;
+
+    private final FetchSettings settings;
+
+    private SimulatedFetchers(FetchSettings settings) {
+        this.settings = settings;
+    }
+
+    /** @param maxBytes the maximum size of one response, and of one partition in it */
+    public static SimulatedFetchers ofFixedSize(int maxWaitMs, int maxBytes) {
+        return new SimulatedFetchers(new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200,
+                new FetchSettings.GrowthLimits(maxBytes, maxBytes, maxBytes)));
+    }
+
+    public static SimulatedFetchers configuredBy(NodeConfig node) {
+        return new SimulatedFetchers(FetchSettings.of(node, DIRECT_MEMORY_BYTES));
+    }
 
     /**
      * Creates the fetchers of one shard.
      *
-     * @param maxBytes the maximum size of one response, and of one partition in it
      * @param connector opens a connection to the broker on a host
      */
-    public static ShardFetchers of(Shard shard, Clock clock, int brokerId, LongSupplier brokerEpoch,
-            BrokerAddresses addresses, int maxWaitMs, int maxBytes,
-            BiFunction<String, BrokerLink.Listener, RequestLink> connector) {
+    public ShardFetchers create(Shard shard, Clock clock, int brokerId, LongSupplier brokerEpoch,
+            BrokerAddresses addresses, BiFunction<String, BrokerLink.Listener, RequestLink> connector) {
         return new ShardFetchers(new ShardFetchers.Context(shard, clock, brokerId, brokerEpoch, addresses,
-                (_, host, _, listener) -> connector.apply(host, listener),
-                new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200,
-                        new FetchSettings.GrowthLimits(maxBytes, maxBytes, maxBytes)),
+                (_, host, _, listener) -> connector.apply(host, listener), settings,
                 new LeaderContact(new SimulatedClock())));
     }
 }

@@ -48,7 +48,7 @@ final class CarelessProducer {
                 if (incarnation != null)
                     ProduceAttempt.begin(partition, incarnation,
                             ByteBuffer.allocateDirect(batch.remaining()).put(batch.duplicate()).flip(),
-                            random.nextInt(2),
+                            random.nextInt(2), () -> false,
                             _ -> {});
             });
         shard.schedule(random.nextInt(MAX_PAUSE_MS), this::next);

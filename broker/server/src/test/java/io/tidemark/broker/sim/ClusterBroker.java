@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.follow.ShardFetchers;
 import io.tidemark.broker.follow.SimulatedFetchers;
@@ -74,7 +75,7 @@ public final class ClusterBroker {
     private static final int LATE_MS = 1_500;
 
     public final int id;
-    final SimulatedHost host;
+    public final SimulatedHost host;
     final ClusterWorld world;
     private final SeededRandomness random;
     private SimulatedDisk disk;
@@ -119,7 +120,7 @@ public final class ClusterBroker {
             shards = Stream.generate(() -> process.shard(name)).limit(world.seed.shards()).toList();
             Executor io = process.pool(name + " io", IO_THREADS, MAX_WAITING_IO, world.seed.ioDelayMs());
             store = openLogs();
-            contact = new ControllerContact(world.scheduler.clock(), SimulatedController.SESSION_MS);
+            contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs());
             images = new MetadataCache(world.configOf(id), contact);
             replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards, store, io,
                     world.scheduler.clock(), world.faults, images, place -> fetchers(shards.get(place)),
@@ -157,8 +158,11 @@ public final class ClusterBroker {
         }
 
         private ShardFetchers fetchers(SimulatedShard shard) {
-            return SimulatedFetchers.of(shard, world.scheduler.clock(), id, images::ownBrokerEpoch, this::address, FETCH_WAIT_MS,
-                    2_000 + random.nextInt(6_000), (name, listener) -> new SimulatedLink(host, shard,
+            SimulatedFetchers fetchers = world.clients.nodeSettings().isEmpty()
+                    ? SimulatedFetchers.ofFixedSize(FETCH_WAIT_MS, 2_000 + random.nextInt(6_000))
+                    : SimulatedFetchers.configuredBy(world.configOf(id));
+            return fetchers.create(shard, world.scheduler.clock(), id, images::ownBrokerEpoch, this::address,
+                    (name, listener) -> new SimulatedLink(host, shard,
                             world.network.host(name), SimulatedLink.PORT, listener));
         }
 
@@ -177,9 +181,10 @@ public final class ClusterBroker {
             host.receiveDatagrams(PORT, first(), (_, task) -> ((Runnable) task).run());
             host.listen(SimulatedLink.PORT, first(),
                     connection -> new SimulatedFetchHandler(connection, first(),
-                            fetchSessionFactory, ++sessions));
+                            fetchSessionFactory, ++sessions,
+ (request, handle) -> world.clients.onFollowerRequest(this, request, handle)));
             first().execute(this::register);
-            every(HEARTBEAT_MS, this::heartbeat);
+            every(world.clients.hasDefaultTiming() ? world.configOf(id).get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS) : HEARTBEAT_MS, this::heartbeat);
             pull();
         }
 
@@ -279,7 +284,8 @@ public final class ClusterBroker {
          */
         private void propose(AlterPartitionRequestData request,
                 Consumer<Outcome<AlterPartitionResponseData>> callback) {
-            if (random.oneIn(10)) {
+            boolean isUnreliable = !world.clients.hasDefaultTiming();
+            if (isUnreliable && random.oneIn(10)) {
                 first().execute(() -> callback.accept(new Outcome.NotDone<>("no controller")));
                 return;
             }
@@ -292,7 +298,7 @@ public final class ClusterBroker {
             first().execute(
                     () -> first().schedule(PROPOSAL_TIMEOUT_MS,
                             () -> callbackOnce.accept(new Outcome.Unknown<>("no response"))));
-            if (random.oneIn(4))
+            if (isUnreliable && random.oneIn(4))
                 world.controller.shard().schedule(PROPOSAL_TIMEOUT_MS + random.nextInt(LATE_MS),
                         () -> world.controller.decide(new AlterPartition(), request));
             else

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /** A workload of idempotent producers, a careless one and a consumer for each partition. */
-final class ClusterProducers implements Workload {
+public class ClusterProducers implements Workload {
     private static final int PRODUCERS = 3;
 
     private final List<ClusterProducer> producers = new ArrayList<>();

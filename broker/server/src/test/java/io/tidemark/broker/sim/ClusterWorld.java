@@ -41,11 +41,11 @@ public final class ClusterWorld {
     static final int UPDATES_PER_SNAPSHOT = 7;
 
     public final ClusterSeed seed;
-    final SimulatedScheduler scheduler;
+    public final SimulatedScheduler scheduler;
     final SeededRandomness random;
-    final SimulatedNetwork network;
+    public final SimulatedNetwork network;
     final SimulatedHost controllerHost;
-    final SimulatedHost clientHost;
+    public final SimulatedHost clientHost;
     public final FailingFaultHandler faults = new FailingFaultHandler();
     public final SimulatedController controller;
     final Workload clients;
@@ -60,7 +60,7 @@ public final class ClusterWorld {
     private int values;
 
     /** Even seeds have three brokers, odd ones five. */
-    ClusterWorld(long number, Workload clients) {
+    public ClusterWorld(long number, Workload clients) {
         this(number, number % 2 == 0 ? 3 : 5, clients);
     }
 
@@ -106,17 +106,20 @@ public final class ClusterWorld {
     private NodeConfig config(int id) {
         boolean isCleaned = seed.segmentMs().isPresent() || clients.hasRemoteStorage();
         long cleanupMs = isCleaned ? CLEANUP_MS : NEVER;
-        return NodeConfigs.of("log.retention.check.interval.ms=" + cleanupMs,
+        List<String> lines = new ArrayList<>(List.of("log.retention.check.interval.ms=" + cleanupMs,
                 "remote.log.storage.system.enable=" + clients.hasRemoteStorage(),
                 "remote.log.storage.url=file:///remote",
                 "log.cleaner.backoff.ms=" + cleanupMs, "process.roles=broker", "node.id=" + id,
                 "listeners=PLAINTEXT://broker-" + id + ":9092", "controller.quorum.voters=9@controller:9093",
-                "controller.listener.names=CONTROLLER", "replica.lag.time.max.ms=" + seed.lagMs(),
-                "replica.fetch.wait.max.ms=80", "replica.high.watermark.checkpoint.interval.ms=400",
+                "controller.listener.names=CONTROLLER", "replica.high.watermark.checkpoint.interval.ms=400",
                 "log.flush.offset.checkpoint.interval.ms=700",
                 "transaction.abort.timed.out.transaction.cleanup.interval.ms=150",
                 "share.coordinator.snapshot.update.records.per.snapshot=" + UPDATES_PER_SNAPSHOT,
-                "share.coordinator.state.topic.prune.interval.ms=" + CLEANUP_MS);
+                "share.coordinator.state.topic.prune.interval.ms=" + CLEANUP_MS));
+        if (!clients.hasDefaultTiming())
+            lines.addAll(List.of("replica.lag.time.max.ms=" + seed.lagMs(), "replica.fetch.wait.max.ms=80"));
+        lines.addAll(clients.nodeSettings());
+        return NodeConfigs.of(lines.toArray(String[]::new));
     }
 
     NodeConfig configOf(int broker) {
@@ -140,7 +143,7 @@ public final class ClusterWorld {
         return faultInjector.mayCrash(victim);
     }
 
-    long nowMs() {
+    public long nowMs() {
         return scheduler.clock().elapsedMs();
     }
 
@@ -188,7 +191,7 @@ public final class ClusterWorld {
 
     // ---- the run
 
-    void run() {
+    public void run() {
         run(this::injectFaults);
     }
 

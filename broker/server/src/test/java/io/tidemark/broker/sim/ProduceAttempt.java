@@ -1,5 +1,7 @@
 package io.tidemark.broker.sim;
 
+import java.util.function.BooleanSupplier;
+import io.tidemark.replication.flow.SimulatedWrite;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -38,7 +40,7 @@ final class ProduceAttempt implements ProduceListener {
      * @param callback is called there with the result
      */
     static void begin(SimulatedPartition partition, ClusterBroker.Incarnation incarnation, ByteBuffer batch,
-            int acks, Consumer<ProduceResult> callback) {
+            int acks, BooleanSupplier isDisconnected, Consumer<ProduceResult> callback) {
         ClusterWorld world = incarnation.broker().world;
         ShardReplicas on = incarnation.replicas.of(partition.id().topicPartition());
         on.shard().execute(() -> {
@@ -47,9 +49,9 @@ final class ProduceAttempt implements ProduceListener {
                 case PartitionLookup.Hosted(Partition here) -> {
                     ProduceAttempt attempt = new ProduceAttempt(partition, incarnation, here, callback);
                     world.requests.add(attempt);
-                    here.append(new ProduceRequest(batch, AppendOrigin.CLIENT, acks,
+                    here.admit(new SimulatedWrite(here, new ProduceRequest(batch, AppendOrigin.CLIENT, acks,
                             MIN_TIMEOUT_MS + world.random.nextInt(MIN_TIMEOUT_MS),
-                            ProduceRequest.ANY_EPOCH, attempt));
+                            ProduceRequest.ANY_EPOCH, attempt), isDisconnected));
                 }
             }
         });

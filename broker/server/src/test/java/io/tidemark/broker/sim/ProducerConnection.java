@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import java.util.function.BooleanSupplier;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.sim.ConnectionEvents;
 import io.tidemark.sim.SimulatedConnection;
@@ -29,7 +30,7 @@ final class ProducerConnection implements ConnectionEvents {
 
     /** The broker's part of a request; it calls back on any of its shards. */
     interface Request {
-        void arrive(ClusterBroker.Incarnation incarnation, Consumer<ProduceResult> callback);
+        void arrive(ClusterBroker.Incarnation incarnation, BooleanSupplier isDisconnected, Consumer<ProduceResult> callback);
     }
 
     private final SimulatedConnection connection;
@@ -48,13 +49,13 @@ final class ProducerConnection implements ConnectionEvents {
             @Override
             public void onMessage(Object message) {
                 Call call = (Call) message;
-                call.request.arrive(incarnation, result -> incarnation.first()
+                call.request.arrive(incarnation, () -> !connection.isLive(), result -> incarnation.first()
                         .execute(() -> connection.send(new Response(call, result))));
             }
 
             @Override
             public void onClosed(String reason) {
-                // What has arrived is still processed.
+                // What has arrived is still processed, unless it is held back.
             }
         });
     }

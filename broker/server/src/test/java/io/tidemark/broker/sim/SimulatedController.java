@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -58,7 +59,7 @@ public final class SimulatedController {
 
     private record Work(Kind kind, Sweep sweep, Runnable done) {}
 
-    static final long SESSION_MS = 600;
+    private static final long SHORT_SESSION_MS = 600;
     private static final long CHECK_MS = 50;
     private static final long HAND_OVER_MS = 2_000;
     private static final int MAX_STEP_MS = 6;
@@ -95,13 +96,17 @@ public final class SimulatedController {
         return shard;
     }
 
+    long sessionMs() {
+        return world.clients.hasDefaultTiming() ? config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) : SHORT_SESSION_MS;
+    }
+
     /** Returns the image of all committed records. */
     public ClusterImage image() {
         return image;
     }
 
     /** Registers an observer that is called after each commit. */
-    void observe(Runnable observer) {
+    public void observe(Runnable observer) {
         observers.add(observer);
     }
 
@@ -229,7 +234,7 @@ public final class SimulatedController {
 
     private void checkSessions() {
         for (BrokerImage each : image.brokers().all()) {
-            if (world.nowMs() - lastHeardMs.getOrDefault(each.id(), 0L) > SESSION_MS)
+            if (world.nowMs() - lastHeardMs.getOrDefault(each.id(), 0L) > sessionMs())
                 fence(each.id(), each.epoch());
         }
         shard.schedule(CHECK_MS, this::checkSessions);

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.broker.sim.link.SimulatedLink;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
@@ -30,6 +31,24 @@ public interface Workload {
     /** Returns settings of its topics that replace the usual ones. */
     default Map<String, String> settings(ClusterSeed seed) {
         return Map.of();
+    }
+
+    /** Returns further lines of the brokers' configuration. If there are any, it also sets the sizes of fetches. */
+    default List<String> nodeSettings() {
+        return List.of();
+    }
+
+    /**
+     * Returns whether the brokers have the product's timeouts, and all their ISR proposals are sent in time. Otherwise
+     * timeouts are short, so that many faults fit into a few seconds.
+     */
+    default boolean hasDefaultTiming() {
+        return false;
+    }
+
+    /** Called when a follower's request has arrived at a leader, which handles it when {@code handle} runs. */
+    default void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request, Runnable handle) {
+        handle.run();
     }
 
     /** Checks further invariants of a replica, at all times. */

@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.flow.SimulatedWrite;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceRequest;
@@ -88,9 +89,9 @@ final class SimulatedProducer {
                     () -> answered(thisAttempt, result));
         });
         simulation.produces.add(check);
-        incarnation.partition
-                .append(new ProduceRequest(batch(), AppendOrigin.CLIENT, acks, 300 + random.nextInt(300),
-                        ProduceRequest.ANY_EPOCH, check));
+        incarnation.partition.admit(new SimulatedWrite(incarnation.partition,
+                new ProduceRequest(batch(), AppendOrigin.CLIENT, acks, 300 + random.nextInt(300),
+                        ProduceRequest.ANY_EPOCH, check), () -> !careless && attempt != thisAttempt));
     }
 
     private ByteBuffer batch() {

@@ -15,6 +15,7 @@ import io.tidemark.sim.ConnectionEvents;
 import io.tidemark.sim.SimulatedConnection;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BiConsumer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +33,25 @@ import org.jspecify.annotations.Nullable;
  * waiting fetch that completes as soon as another request arrives behind it. The sessions are the product's.
  */
 public final class SimulatedFetchHandler implements ConnectionEvents {
+    private static final int HIGH_WATERMARK_WAIT_MS = 500;
+
     private final SimulatedConnection connection;
     private final Shard shard;
     private final FetchSessionFactory factory;
     private final Deque<SimulatedLink.Request> requests = new ArrayDeque<>();
     private final int sessionId;
+    private final BiConsumer<SimulatedLink.Request, Runnable> admission;
+    private boolean isClosed;
     private @Nullable FetchSession session;
     private int nextEpoch;
 
-    /** @param sessionId for the sessions on this connection; unique among connections */
+    /**
+     * @param sessionId for the sessions on this connection; unique among connections
+     * @param admission runs the handling of each request, now or later, in their order
+     */
     public SimulatedFetchHandler(SimulatedConnection connection, Shard shard, FetchSessionFactory factory,
-            int sessionId) {
+            int sessionId, BiConsumer<SimulatedLink.Request, Runnable> admission) {
+        this.admission = admission;
         this.connection = connection;
         this.shard = shard;
         this.factory = factory;
@@ -51,7 +60,14 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
 
     @Override
     public void onMessage(Object message) {
-        requests.add((SimulatedLink.Request) message);
+        SimulatedLink.Request request = (SimulatedLink.Request) message;
+        admission.accept(request, () -> handle(request));
+    }
+
+    private void handle(SimulatedLink.Request request) {
+        if (isClosed)
+            return;
+        requests.add(request);
         if (requests.size() == 1)
             processNext();
         else if (session != null)
@@ -60,6 +76,7 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
 
     @Override
     public void onClosed(String reason) {
+        isClosed = true;
         if (session != null)
             session.close();
         session = null;
@@ -76,9 +93,18 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
     }
 
     private void respond(org.apache.kafka.common.protocol.ApiMessage response) {
-        connection.send(response);
+        connection.send(response, response instanceof FetchResponseData fetched ? recordBytes(fetched) : 0);
         requests.remove();
         processNext();
+    }
+
+    private static int recordBytes(FetchResponseData response) {
+        int bytes = 0;
+        for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
+            for (FetchResponseData.PartitionData each : topic.partitions())
+                bytes += each.records().sizeInBytes();
+        }
+        return bytes;
     }
 
     private void fetch(FetchRequestData request) {
@@ -95,7 +121,8 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
         request.forgottenTopicsData().forEach(topic -> topic.partitions()
                 .forEach(number -> open.drop(new FetchKey(topic.topicId(), "", number))));
         putAll(request, open);
-        open.fetch(new FetchParams(request.minBytes(), request.maxBytes(), request.maxWaitMs()),
+        open.fetch(new FetchParams(request.minBytes(), request.maxBytes(), request.maxWaitMs(),
+                Math.min(request.maxWaitMs(), HIGH_WATERMARK_WAIT_MS)),
                 answers -> respond(response(answers)));
         if (requests.size() > 1)
             open.forceComplete();

@@ -1,0 +1,161 @@
+package io.tidemark.broker.sim.load;
+
+import io.tidemark.broker.sim.ClusterWorld;
+import java.util.List;
+import java.util.function.LongConsumer;
+import io.tidemark.replication.replica.ReplicationLimits;
+import static io.tidemark.broker.sim.load.OverloadSeed.FAR_BROKER;
+import static io.tidemark.broker.sim.load.OverloadSeed.MIB;
+import io.tidemark.broker.sim.load.OverloadSeed.Links;
+
+/** A course of events in a cluster under load. Runs a seed, and throws if a check fails. */
+public abstract class OverloadScenario implements LongConsumer {
+    private static final long LAG_MS = ReplicationLimits.DEFAULT.replicaLagTimeMaxMs();
+    private static final long WARM_UP_MS = 3_000;
+
+    /** Adapts the parameters of a seed to the scenario. */
+    abstract OverloadSeed adapt(OverloadSeed any);
+
+    abstract void run(OverloadWorld world);
+
+    /** Returns how much the leader keeps for followers outside the ISR. */
+    long retainedBytes() {
+        return MIB;
+    }
+
+    @Override
+    public final void accept(long number) {
+        OverloadSeed seed = adapt(OverloadSeed.saturating(number));
+        try {
+            OverloadWorld world = new OverloadWorld(seed, retainedBytes());
+            world.runFor(WARM_UP_MS);
+            run(world);
+            world.finish();
+        } catch (AssertionError failure) {
+            throw new AssertionError(failure.getMessage() + ", with " + seed, failure);
+        }
+    }
+
+    /** Writers send ten times what the links can take, and no fault occurs. */
+    public static final class Saturation extends OverloadScenario {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            return any;
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            world.startLightWriter();
+            world.requireRate(world.seed.links().bytesPerSecond() / 2, LAG_MS + 2_000);
+        }
+    }
+
+    /** A light writer of another topic waits for a few round trips, and not for the heavy writers' records. */
+    public static final class LightWriter extends OverloadScenario {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            return saturated(any, any.partitions());
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            PipeliningWriter light = world.startLightWriter();
+            world.runFor(8_000);
+System.err.print(" p99="+light.p99Ms()); //DBG
+            if (light.p99Ms() > 3L * world.seed.links().farMs() + 100)
+                throw new AssertionError("the light writer's p99 is " + light.p99Ms() + " ms");
+        }
+    }
+
+    /** A follower becomes eight times as slow as the other. It leaves the ISR, and the writers speed up again. */
+    public static final class SlowFollower extends OverloadScenario {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            return saturated(any, 12);
+        }
+
+        @Override
+        long retainedBytes() {
+            return 24L * MIB;
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            long bandwidth = world.seed.links().bytesPerSecond();
+            world.liveness.markFaulty(FAR_BROKER);
+            world.allowBacklog();
+            setBandwidth(world, bandwidth / 8);
+            world.await("the slow follower has left", 3 * LAG_MS, () -> world.isrsWith(FAR_BROKER) == 0);
+            world.requireRate(bandwidth / 2, LAG_MS);
+            setBandwidth(world, bandwidth);
+        }
+
+        private static void setBandwidth(OverloadWorld world, long bytesPerSecond) {
+            ClusterWorld cluster = world.cluster;
+            cluster.network.setBandwidth(cluster.broker(0).host, cluster.broker(FAR_BROKER).host, bytesPerSecond);
+        }
+    }
+
+    /** A distant follower pauses, while more than 1 MiB is written in each of its round trips. It rejoins and stays. */
+    public static final class PausedFollower extends OverloadScenario {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            return any.withOneLeader(3, new Links(32L * MIB, 0, 140), any.writers().acks(), 8L * MIB);
+        }
+
+        @Override
+        long retainedBytes() {
+            return 32L * MIB;
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            pause(world, List.of(FAR_BROKER), 2_500);
+            world.requireRate(world.seed.writers().bytesPerSecond() * 8 / 10, 4_000);
+        }
+    }
+
+    /**
+     * Both followers pause for longer than the lag time, while writers with acks=1 go on. The high watermark stands
+     * still, so they rejoin before they have copied the backlog, and must stay.
+     */
+    public static final class LongOutage extends OverloadScenario {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            return any.withOneLeader(3, links(any), List.of(1), MIB);
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            world.allowBacklog();
+            pause(world, List.of(1, FAR_BROKER), LAG_MS + 2_000);
+            world.requireRate(world.seed.writers().bytesPerSecond(), LAG_MS + 2_000);
+        }
+    }
+
+    private static Links links(OverloadSeed any) {
+        return new Links(4L * MIB, any.links().nearMs(), any.links().farMs());
+    }
+
+    private static OverloadSeed saturated(OverloadSeed any, int maxPartitions) {
+        Links links = links(any);
+        return any.withOneLeader(maxPartitions, links, any.writers().acks(), 10 * links.bytesPerSecond());
+    }
+
+    /** Pauses followers, and waits until they are back in all ISRs. */
+    private static void pause(OverloadWorld world, List<Integer> followers, long ms) {
+        for (int each : followers) {
+            world.liveness.markFaulty(each);
+            world.cluster.broker(each).pause();
+        }
+        world.runFor(ms);
+        for (int each : followers) {
+            if (world.isrsWith(each) > 0)
+                throw new AssertionError("the paused broker " + each + " is still in an ISR");
+            world.cluster.broker(each).resume();
+        }
+        world.liveness.markAllHealthy();
+        world.await("the followers have rejoined", LAG_MS,
+                () -> followers.stream().allMatch(each -> world.isrsWith(each) == world.seed.partitions()));
+    }
+}

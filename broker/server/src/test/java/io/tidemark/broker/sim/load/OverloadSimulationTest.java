@@ -1,0 +1,35 @@
+package io.tidemark.broker.sim.load;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.tidemark.sim.QuietLogging;
+import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Test;
+
+/** Under overload, fast writers are slowed down, and nothing else happens. The campaign is {@code overload}. */
+@ExtendWith(QuietLogging.class)
+class OverloadSimulationTest {
+    @Test
+    void saturatingWritersAreSlowedDownAndNothingElseHappens() {
+        Seeds.forEach("overload", 10, 500, new OverloadScenario.Saturation()::accept);
+    }
+
+    @Test
+    void lightWriterOfAnotherTopicStaysFast() {
+        Seeds.forEach("overload", 3, 100, new OverloadScenario.LightWriter()::accept);
+    }
+
+    @Test
+    void slowFollowerLeavesAndTheWritersSpeedUpAgain() {
+        Seeds.forEach("overload", 2, 100, new OverloadScenario.SlowFollower()::accept);
+    }
+
+    @Test
+    void pausedDistantFollowerRejoinsUnderLoad() {
+        Seeds.forEach("overload", 2, 100, new OverloadScenario.PausedFollower()::accept);
+    }
+
+    @Test
+    void followersThatRejoinAfterALongOutageStay() {
+        Seeds.forEach("overload", 2, 100, new OverloadScenario.LongOutage()::accept);
+    }
+}

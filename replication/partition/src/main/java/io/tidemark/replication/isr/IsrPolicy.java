@@ -143,16 +143,22 @@ final class IsrPolicy {
 
     private boolean mayJoin(ReplicaProgress follower) {
         return follower.logEndOffset() >= Math.max(local.log().highWatermark(), epochStartOffset)
-                && follower.logStartOffset() >= local.log().logStartOffset()
+                && mayJoinOnceCaughtUp(follower);
+    }
+
+    private boolean mayJoinOnceCaughtUp(ReplicaProgress follower) {
+        return follower.logStartOffset() >= local.log().logStartOffset()
                 && context.cluster().mayJoinIsr(follower.brokerId(), follower.brokerEpoch());
     }
 
     /**
      * Returns whether the high watermark waits for a follower that is about to join. Otherwise, under load, it would
-     * stay ahead of a follower that is as fast as the others but fetches at different moments. It waits for a
-     * follower that stops fetching no longer than {@link ReplicationLimits#quickLagMs}.
+     * stay ahead of a follower that is as fast as the others but fetches at different moments, or from further away.
+     * It waits for a follower that stops fetching no longer than {@link ReplicationLimits#quickLagMs}.
      */
     boolean isJoining(ReplicaProgress follower, long nowMs) {
-        return follower.wasCaughtUp(nowMs, context.limits().quickLagMs()) && mayJoin(follower);
+        long quickLagMs = context.limits().quickLagMs();
+        return (follower.wasCaughtUp(nowMs, quickLagMs) && mayJoin(follower))
+                || (follower.isOneFetchBehind(nowMs, quickLagMs) && mayJoinOnceCaughtUp(follower));
     }
 }

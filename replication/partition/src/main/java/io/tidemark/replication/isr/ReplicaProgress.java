@@ -24,6 +24,9 @@ final class ReplicaProgress {
     private long targetOffset = UNKNOWN;
     private long targetMs;
 
+    /** The time between its last two fetches, if it copied all that the leader had at the first of them. */
+    private long fullCopyMs = UNKNOWN;
+
     /** When it was last found not to slow writers down. */
     private long keptPaceMs;
 
@@ -94,9 +97,11 @@ final class ReplicaProgress {
     boolean fetched(long epoch, long fetchOffset, long followerLogStart, long leaderEndOffset, long nowMs) {
         if (epoch < brokerEpoch)
             return false;
+        boolean hasCopiedAll = fetchOffset >= leaderEndAtLastFetch && leaderEndAtLastFetch != UNKNOWN;
+        fullCopyMs = hasCopiedAll ? nowMs - lastFetchMs : UNKNOWN;
         if (fetchOffset >= leaderEndOffset)
             lastCaughtUpMs = nowMs;
-        else if (fetchOffset >= leaderEndAtLastFetch && leaderEndAtLastFetch != UNKNOWN)
+        else if (hasCopiedAll)
             lastCaughtUpMs = Math.max(lastCaughtUpMs, lastFetchMs);
         if (fetchOffset >= targetOffset) {
             lastCaughtUpMs = Math.max(lastCaughtUpMs, targetMs);
@@ -126,8 +131,14 @@ final class ReplicaProgress {
         return nowMs - lastCaughtUpMs <= maxLagMs;
     }
 
+    /** Returns whether it lacks only the records of one fetch, and its fetches take no longer than {@code maxMs}. */
+    boolean isOneFetchBehind(long nowMs, long maxMs) {
+        return fullCopyMs != UNKNOWN && fullCopyMs < maxMs && nowMs - lastFetchMs < maxMs;
+    }
+
     /** Restarts its times: the leader itself was stalled, and cannot tell which followers were silent. */
     void resetTimes(long nowMs) {
+        fullCopyMs = UNKNOWN;
         lastFetchMs = nowMs;
         lastSeenMs = nowMs;
         resetLag(nowMs);

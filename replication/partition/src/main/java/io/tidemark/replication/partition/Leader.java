@@ -373,6 +373,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     void checkLag(boolean wasStalled) {
         if (wasStalled)
             isr.stalled();
+        advanceHighWatermark();
         checkDeletes();
         isr.checkLag();
         gate.recheck();

@@ -1,0 +1,42 @@
+package io.tidemark.replication.partition;
+
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests a leader whose healthy followers are far away, or take seconds for a response. */
+class SlowLinksTest {
+    private static final int MIB = 1 << 20;
+
+    private final OneReplica it = new OneReplica();
+
+    private void sweep() {
+        it.run(() -> it.partition.checkLag(false));
+    }
+
+    @Test
+    void followerThatIsAlwaysOneRoundTripBehindTheHighWatermarkJoins() {
+        it.lead(1, 1, 2);
+        for (int offset = 0; offset < 3; offset++) {
+            it.produce(1);
+            it.followerFetches(2, offset + 1L, 1);
+            it.passMs(100);
+            it.followerFetches(3, offset, 1);
+        }
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void highWatermarkStopsWaitingForAJoiningFollowerWithoutAnyRequest() {
+        it.lead(1, 1, 2);
+        for (int offset = 0; offset < 3; offset++) {
+            it.produce(1);
+            it.followerFetches(2, offset + 1L, 1);
+            if (offset < 2)
+                it.followerFetches(3, offset, 1);
+        }
+        assertThat(it.log.highWatermark()).isEqualTo(2);
+        it.passMs(501);
+        sweep();
+        assertThat(it.log.highWatermark()).isEqualTo(3);
+    }
+}

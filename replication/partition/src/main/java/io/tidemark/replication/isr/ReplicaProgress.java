@@ -11,6 +11,7 @@ final class ReplicaProgress {
 
     private final int brokerId;
     private final CopySpeed speed = new CopySpeed();
+    private final EarlierLogEnds earlierEnds = new EarlierLogEnds();
     private long brokerEpoch = IsrMember.ANY_EPOCH;
     private long logStartOffset = UNKNOWN;
     private long logEndOffset = UNKNOWN;
@@ -19,10 +20,6 @@ final class ReplicaProgress {
     private long lastCaughtUpMs;
     private long lastSeenMs;
     private long lastAdvanceMs;
-
-    /** An earlier log end offset of the leader that the follower has not reached yet, and the time of that offset. */
-    private long targetOffset = UNKNOWN;
-    private long targetMs;
 
     /** The time between its last two fetches, if it copied all that the leader had at the first of them. */
     private long fullCopyMs = UNKNOWN;
@@ -36,7 +33,6 @@ final class ReplicaProgress {
      */
     ReplicaProgress(int brokerId, long sinceMs) {
         this.brokerId = brokerId;
-        this.targetMs = sinceMs;
         resetTimes(sinceMs);
     }
 
@@ -103,11 +99,9 @@ final class ReplicaProgress {
             lastCaughtUpMs = nowMs;
         else if (hasCopiedAll)
             lastCaughtUpMs = Math.max(lastCaughtUpMs, lastFetchMs);
-        if (fetchOffset >= targetOffset) {
-            lastCaughtUpMs = Math.max(lastCaughtUpMs, targetMs);
-            targetOffset = leaderEndOffset;
-            targetMs = nowMs;
-        }
+        if (!hasCopiedAll && leaderEndAtLastFetch != UNKNOWN)
+            earlierEnds.add(leaderEndAtLastFetch, lastFetchMs);
+        lastCaughtUpMs = Math.max(lastCaughtUpMs, earlierEnds.removeReached(fetchOffset));
         if (fetchOffset > logEndOffset) {
             lastAdvanceMs = nowMs;
             speed.acknowledged(nowMs);

@@ -39,4 +39,17 @@ class SlowLinksTest {
         sweep();
         assertThat(it.log.highWatermark()).isEqualTo(3);
     }
+
+    @Test
+    void followerThatLagsByMostOfTheLagTimeStays() {
+        it.lead(1, 1, 2, 3);
+        for (int second = 0; second < 30; second++) {
+            it.produce(1);
+            it.followerFetches(2, second + 1L, 1);
+            it.followerFetches(3, Math.max(0, second - 6), 1);
+            it.passMs(1_000);
+            sweep();
+        }
+        assertThat(it.proposed).isEmpty();
+    }
 }

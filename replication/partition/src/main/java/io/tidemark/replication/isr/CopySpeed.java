@@ -40,6 +40,11 @@ final class CopySpeed {
         sentBytes = 0;
     }
 
+    /** Returns how long a response takes at this speed; infinite before the first one. */
+    float expectedMs(int responseBytes) {
+        return bytes == 0 ? Float.POSITIVE_INFINITY : responseBytes * ms / bytes;
+    }
+
     /** Returns whether this follower is much slower than another, for a reason other than its distance. */
     boolean isSlowBeside(CopySpeed other) {
         return !isDistant && SLOW_FACTOR * bytes * other.ms < other.bytes * ms;

@@ -83,11 +83,11 @@ final class IsrPolicy {
     BrokerIds withoutSilent(BrokerIds isr, long requiredOffset, long sinceMs, int minInsync, long nowMs) {
         BrokerIds left = isr;
         while (left.size() > minInsync) {
-            ReplicaProgress silent = mostSilent(left, requiredOffset);
+            ReplicaProgress silent = mostSilent(left, requiredOffset, nowMs);
             if (silent == null)
                 break;
             long silentMs = nowMs - Math.max(silent.lastSeenMs(), sinceMs);
-            if (silentMs < context.transfers().allowedSilenceMs(silent.brokerId(), nowMs) && !isKnownSilent(silent))
+            if (silentMs < context.limits().quickLagMs() && !isKnownSilent(silent))
                 break;
             if (!context.cluster().haveControllersAnsweredSince(silent.lastSeenMs()))
                 break;
@@ -100,11 +100,13 @@ final class IsrPolicy {
         return context.silentBrokers().contains(follower.brokerId());
     }
 
-    private @Nullable ReplicaProgress mostSilent(BrokerIds isr, long requiredOffset) {
+    private @Nullable ReplicaProgress mostSilent(BrokerIds isr, long requiredOffset, long nowMs) {
         ReplicaProgress found = null;
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress follower = followers.get(i);
             if (!isr.contains(follower.brokerId()) || follower.logEndOffset() >= requiredOffset)
+                continue;
+            if (context.transfers().isReceiving(follower.brokerId(), nowMs) && !isKnownSilent(follower))
                 continue;
             if (found == null || isMoreSilent(follower, found))
                 found = follower;

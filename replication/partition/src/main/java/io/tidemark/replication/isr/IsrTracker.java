@@ -174,7 +174,7 @@ public final class IsrTracker {
             return;
         long nowMs = context.nowMs();
         follower.speed().sent(responseBytes, requestedBytes, nowMs);
-        context.transfers().sent(brokerId, responseBytes, nowMs);
+        context.transfers().sent(follower, responseBytes, nowMs);
     }
 
     /** Records that other partitions have filled a follower's response. It waits for its turn, and is not silent. */

@@ -15,28 +15,27 @@ final class TransferTimes {
     /** The transfer of smaller responses is covered by {@link ReplicationLimits#quickLagMs}. */
     static final int SMALL_RESPONSE_BYTES = 64 << 10;
 
-    private record Transfer(long ms, long expiryMs) {}
+    /** A transfer may take this many times as long as earlier ones, since other connections may have become busy. */
+    private static final int SLOWDOWN = 8;
 
     private final ReplicationLimits limits;
-    private final Map<Integer, Transfer> longest = new HashMap<>();
+    private final Map<Integer, Long> dueMs = new HashMap<>();
 
     TransferTimes(ReplicationLimits limits) {
         this.limits = limits;
     }
 
-    void sent(int brokerId, int responseBytes, long nowMs) {
+    void sent(ReplicaProgress follower, int responseBytes, long nowMs) {
         if (responseBytes <= SMALL_RESPONSE_BYTES)
             return;
-        long ms = Math.min(responseBytes / MIN_BYTES_PER_MS, limits.stallMs() - limits.quickLagMs());
-        long expiryMs = nowMs + limits.quickLagMs() + ms;
-        Transfer known = longest.get(brokerId);
-        if (known == null || expiryMs > known.expiryMs)
-            longest.put(brokerId, new Transfer(ms, expiryMs));
+        long maxMs = Math.clamp((long) (SLOWDOWN * follower.speed().expectedMs(responseBytes)), limits.stallMs(),
+                limits.replicaLagTimeMaxMs());
+        long ms = Math.min(limits.quickLagMs() + responseBytes / MIN_BYTES_PER_MS, maxMs);
+        dueMs.merge(follower.brokerId(), nowMs + ms, Math::max);
     }
 
-    /** Returns for how long a broker may fetch nothing before it counts as silent. */
-    long allowedSilenceMs(int brokerId, long nowMs) {
-        Transfer known = longest.get(brokerId);
-        return limits.quickLagMs() + (known == null || nowMs >= known.expiryMs ? 0 : known.ms);
+    /** Returns whether a broker may still be busy with a large response. */
+    boolean isReceiving(int brokerId, long nowMs) {
+        return dueMs.get(brokerId) instanceof Long due && nowMs < due;
     }
 }

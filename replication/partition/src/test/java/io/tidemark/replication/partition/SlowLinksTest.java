@@ -1,5 +1,8 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.request.ProduceRequest;
 import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +11,19 @@ class SlowLinksTest {
     private static final int MIB = 1 << 20;
 
     private final OneReplica it = new OneReplica();
+
+    private void sendTo(int broker, int bytes) {
+        it.run(() -> it.partition.sentToFollower(broker, bytes, MIB));
+    }
+
+    private void produceAndWait() {
+        it.run(() -> it.partition.append(request(ProduceRequest.ALL, 1)));
+    }
+
+    private static ProduceRequest request(int acks, int bytes) {
+        return new ProduceRequest(Batches.of(0, new byte[bytes]), AppendOrigin.CLIENT, acks, 30_000,
+                ProduceRequest.ANY_EPOCH, new OneReplica.ProduceResults());
+    }
 
     private void sweep() {
         it.run(() -> it.partition.checkLag(false));
@@ -51,5 +67,41 @@ class SlowLinksTest {
             sweep();
         }
         assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void smallerResponseDoesNotShortenTheTimeForALargeOne() {
+        it.lead(1, 1, 2, 3);
+        produceAndWait();
+        it.followerFetches(2, 1, 1);
+        sendTo(3, MIB);
+        it.passMs(1_900);
+        sendTo(3, 100_000);
+        it.passMs(400);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void followerOfUnknownSpeedHasTimeForAResponseOfSeveralMegabytes() {
+        it.lead(1, 1, 2, 3);
+        produceAndWait();
+        it.followerFetches(2, 1, 1);
+        sendTo(3, 4 * MIB);
+        it.passMs(4_000);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void fastFollowerThatStopsAfterALargeResponseIsRemovedSoon() {
+        it.lead(1, 1, 2, 3);
+        produceAndWait();
+        produceAndWait();
+        it.followerFetches(2, 2, 1);
+        sendTo(3, MIB);
+        it.passMs(10);
+        it.followerFetches(3, 1, 1);
+        sendTo(3, 10 * MIB);
+        it.passMs(2_600);
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 2);
     }
 }

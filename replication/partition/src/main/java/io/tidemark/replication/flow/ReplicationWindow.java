@@ -1,5 +1,6 @@
 package io.tidemark.replication.flow;
 
+import java.util.function.BooleanSupplier;
 /**
  * The bytes that a leader has appended above its high watermark, and how many that may be: as many as its followers
  * have copied in the last {@link io.tidemark.replication.replica.ReplicationLimits#windowMs}. What exceeds that counts
@@ -13,6 +14,7 @@ final class ReplicationWindow {
     static final long MAX_BYTES = 32L << 20;
 
     private final SharedWindow shared;
+    private final BooleanSupplier isAwaitingTransfers;
     private final RecentBytes replicated;
     private long unreplicatedBytes;
     private long borrowedBytes;
@@ -26,8 +28,9 @@ final class ReplicationWindow {
     /** When the high watermark last advanced, or the log grew beyond it. */
     private long progressMs;
 
-    ReplicationWindow(SharedWindow shared) {
+    ReplicationWindow(SharedWindow shared, BooleanSupplier isAwaitingTransfers) {
         this.shared = shared;
+        this.isAwaitingTransfers = isAwaitingTransfers;
         replicated = new RecentBytes(shared.limits().windowMs(), shared.nowMs());
     }
 
@@ -51,7 +54,8 @@ final class ReplicationWindow {
 
     /** Returns whether replication has stopped, rather than being slow. */
     boolean isStalled(long nowMs) {
-        return unreplicatedBytes > 0 && nowMs - progressMs >= shared.limits().stallMs();
+        return unreplicatedBytes > 0 && nowMs - progressMs >= shared.limits().stallMs()
+                && !isAwaitingTransfers.getAsBoolean();
     }
 
     private long size(long nowMs) {

@@ -19,11 +19,14 @@ public final class WriteGate {
     private final HeldWrites held = new HeldWrites();
     private boolean isReleaseScheduled;
 
-    /** @param isCommitting whether the replica leads, and its high watermark advances when its followers fetch */
-    public WriteGate(SharedWindow shared, BooleanSupplier isCommitting) {
+    /**
+     * @param isCommitting whether the replica leads, and its high watermark advances when its followers fetch
+     * @param isAwaitingTransfers whether the followers that it waits for are busy copying, maybe other partitions
+     */
+    public WriteGate(SharedWindow shared, BooleanSupplier isCommitting, BooleanSupplier isAwaitingTransfers) {
         this.shared = shared;
         this.isCommitting = isCommitting;
-        window = new ReplicationWindow(shared);
+        window = new ReplicationWindow(shared, isAwaitingTransfers);
     }
 
     /** Lets a write proceed, now or later. */

@@ -112,6 +112,20 @@ public final class IsrTracker {
                 || local.log().highWatermark() < local.log().logEndOffset();
     }
 
+    /** Returns whether the high watermark waits for members, all of which receive large responses of any partitions. */
+    public boolean isAwaitingTransfers() {
+        boolean isWaiting = false;
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress each = followers.get(i);
+            if (!isMember(each.brokerId()) || each.logEndOffset() > local.log().highWatermark())
+                continue;
+            if (!context.transfers().isReceiving(each.brokerId(), context.nowMs()))
+                return false;
+            isWaiting = true;
+        }
+        return isWaiting;
+    }
+
     /** Returns the follower that a consumer is to read from, or {@link FetchedPartition#NO_REPLICA}. */
     public int selectReadReplica(ConsumerLocation location, long fetchOffset) {
         return readReplicas.select(registration.isr(), location, fetchOffset);

@@ -118,6 +118,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return !isr.isUnderMinIsr() && !isr.isStillStale();
     }
 
+    boolean isAwaitingTransfers() {
+        return isr.isAwaitingTransfers();
+    }
+
     boolean isAnyBehind() {
         return isr.isAnyBehind();
     }

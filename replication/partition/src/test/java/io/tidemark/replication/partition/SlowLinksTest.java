@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.flow.SimulatedWrite;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.request.ProduceRequest;
@@ -23,6 +24,11 @@ class SlowLinksTest {
     private static ProduceRequest request(int acks, int bytes) {
         return new ProduceRequest(Batches.of(0, new byte[bytes]), AppendOrigin.CLIENT, acks, 30_000,
                 ProduceRequest.ANY_EPOCH, new OneReplica.ProduceResults());
+    }
+
+    private void flood(int megabytes) {
+        for (int i = 0; i < megabytes; i++)
+            it.run(() -> it.partition.admit(new SimulatedWrite(it.partition, request(1, 1_000_000), () -> false)));
     }
 
     private void sweep() {
@@ -103,5 +109,18 @@ class SlowLinksTest {
         sendTo(3, 10 * MIB);
         it.passMs(2_600);
         assertThat(it.proposed.element().brokers()).containsExactly(1, 2);
+    }
+
+    @Test
+    void writersWithAcksOneWaitForFollowersThatCopyOtherPartitions() {
+        it.lead(1, 1, 2);
+        Partition other = it.openAnother(1);
+        flood(10);
+        long appended = it.log.logEndOffset();
+        for (int second = 0; second < 4; second++) {
+            it.run(() -> other.sentToFollower(2, MIB, MIB));
+            it.passMs(1_000);
+        }
+        assertThat(it.log.logEndOffset()).isEqualTo(appended);
     }
 }

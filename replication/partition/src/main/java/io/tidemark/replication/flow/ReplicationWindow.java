@@ -83,9 +83,12 @@ final class ReplicationWindow {
         long bytes = (long) (unreplicatedBytes * (records / (double) (records + remainingRecords)));
         unreplicatedBytes -= bytes;
         creditBytes = Math.min(creditBytes + bytes / 2, Math.min(unreplicatedBytes, MAX_BYTES));
+        // Of an advance that took longer than the window's time, only a part was copied within that time.
+        long windowMs = shared.limits().windowMs();
+        long recentBytes = bytes * windowMs / Math.max(windowMs, nowMs - progressMs);
         progressMs = nowMs;
-        replicated.add(bytes, nowMs);
-        shared.replicated(bytes, nowMs);
+        replicated.add(recentBytes, nowMs);
+        shared.replicated(recentBytes, nowMs);
         updateBorrowed(nowMs);
     }
 

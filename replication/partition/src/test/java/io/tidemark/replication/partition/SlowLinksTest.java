@@ -123,4 +123,13 @@ class SlowLinksTest {
         }
         assertThat(it.log.logEndOffset()).isEqualTo(appended);
     }
+
+    @Test
+    void responseThatTookSecondsDoesNotWidenTheWindowByItsSize() {
+        it.lead(1, 1, 2);
+        flood(25);
+        it.passMs(2_000);
+        it.followerFetches(2, it.log.logEndOffset(), 1);
+        assertThat(it.call(it.partition::backpressure).unreplicatedBytes()).isLessThan(8L * MIB);
+    }
 }

@@ -167,7 +167,7 @@ public final class ReplicaHost {
         return new ReplicationLimits(lagMs, Math.min(lagMs, standard.quickLagMs()),
                 replacedAfterMs(standard.quickLagMs()), standard.isrRetryMs(), standard.ioRetryMs(),
                 standard.maxWaitingProduces(), standard.maxWaitingFetches(), standard.maxWaitingDeletes(),
-                flushCheckMs());
+                flushCheckMs(), dependencies.shards().size());
     }
 
     /**

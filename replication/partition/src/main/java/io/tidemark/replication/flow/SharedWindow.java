@@ -13,12 +13,13 @@ import java.util.SequencedSet;
  * batch each. Owned by the shard.
  */
 public final class SharedWindow {
-    /** The size of the window while nothing is replicated. */
+    /** The size of all shards' windows together while nothing is replicated. */
     static final long MIN_BYTES = 4L << 20;
 
     private final Shard shard;
     private final Clock clock;
     private final ReplicationLimits limits;
+    private final long minBytes;
     private final RecentBytes replicated;
 
     /** At most one entry for each partition of the shard. */
@@ -31,6 +32,7 @@ public final class SharedWindow {
         this.shard = shard;
         this.clock = clock;
         this.limits = limits;
+        minBytes = MIN_BYTES / limits.shards();
         replicated = new RecentBytes(limits.windowMs(), nowMs());
     }
 
@@ -49,7 +51,7 @@ public final class SharedWindow {
     }
 
     private boolean hasRoom() {
-        return lentBytes < MIN_BYTES || lentBytes < MIN_BYTES + replicated.get(nowMs());
+        return lentBytes < minBytes || lentBytes < minBytes + replicated.get(nowMs());
     }
 
     /** Calls {@link WriteGate#borrow} when it is the gate's turn. A gate that waits already keeps its place. */

@@ -9,7 +9,7 @@ import java.util.Map;
  * meanwhile, for any partition, and must not count as silent. Owned by the shard; one entry for each broker.
  */
 final class TransferTimes {
-    /** The slowest transfer that is expected of a healthy connection, which shares its link with many others. */
+    /** The slowest transfer that is expected of a healthy link. */
     static final int MIN_BYTES_PER_MS = 512;
 
     /** The transfer of smaller responses is covered by {@link ReplicationLimits#quickLagMs}. */
@@ -28,9 +28,12 @@ final class TransferTimes {
     void sent(ReplicaProgress follower, int responseBytes, long nowMs) {
         if (responseBytes <= SMALL_RESPONSE_BYTES)
             return;
-        long maxMs = Math.clamp((long) (SLOWDOWN * follower.speed().expectedMs(responseBytes)), limits.stallMs(),
-                limits.replicaLagTimeMaxMs());
-        long ms = Math.min(limits.quickLagMs() + responseBytes / MIN_BYTES_PER_MS, maxMs);
+        long slowestMs = responseBytes / MIN_BYTES_PER_MS;
+        long usualMs = Math.min(slowestMs, limits.stallMs() - limits.quickLagMs());
+        // Unless the follower is known to be fast, all shards may be sending as much over the slowest link.
+        long sharedMs = Math.min(slowestMs * limits.shards(),
+                (long) (SLOWDOWN * follower.speed().expectedMs(responseBytes)));
+        long ms = Math.min(limits.quickLagMs() + Math.max(usualMs, sharedMs), limits.replicaLagTimeMaxMs());
         dueMs.merge(follower.brokerId(), nowMs + ms, Math::max);
     }
 

@@ -16,12 +16,13 @@ package io.tidemark.replication.replica;
  * @param maxWaitingDeletes the maximum of pending DeleteRecords requests per partition; further ones are refused
  * @param flushCheckMs {@code log.flush.scheduler.interval.ms}: how often to check for records that are due for a
  *     flush by {@code flush.ms}; 1 flushes them exactly when they are due
+ * @param shards the number of the node's shards, which share its links to the followers
  */
 public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long replacedAfterMs,
         long isrRetryMs, long ioRetryMs,
-        int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs) {
+        int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs, int shards) {
     public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 1_150, 100, 20, 10_000,
-            10_000, 100, 1);
+            10_000, 100, 1, 1);
 
     /** Clients' timeouts do not grow with the lag time, so a longer one than this does not widen the window. */
     private static final long MAX_WINDOW_LAG_MS = 10_000;
@@ -41,6 +42,8 @@ public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long 
             throw new IllegalArgumentException("the limit of waiting requests must be positive");
         if (flushCheckMs < 1)
             throw new IllegalArgumentException("the flush check interval must be positive");
+        if (shards < 1)
+            throw new IllegalArgumentException("the number of shards must be positive");
     }
 
     /** A leader runs ahead of its followers by what they copy in this time, and may borrow as much again. */

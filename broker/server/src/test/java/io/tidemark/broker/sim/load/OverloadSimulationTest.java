@@ -14,6 +14,12 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void severalShardsDoNotOverloadOneSlowLink() {
+        for (long seed : new long[] {23, 35, 37})
+            new OverloadScenario.Saturation().accept(seed);
+    }
+
+    @Test
     void lightWriterOfAnotherTopicStaysFast() {
         Seeds.forEach("overload", 3, 100, new OverloadScenario.LightWriter()::accept);
     }

@@ -27,8 +27,8 @@ final class OverloadWorld {
     /** The shortest default timeout of a request among Kafka's clients. */
     private static final long CLIENT_TIMEOUT_MS = 30_000;
 
-    /** What a shard may append before anything is replicated, and one batch more. */
-    private static final long SHARD_ALLOWANCE_BYTES = 5L * MIB;
+    /** What a broker may append before anything is replicated. Each shard may exceed it by one batch. */
+    private static final long BROKER_ALLOWANCE_BYTES = 4L * MIB;
     private static final long PARTITION_ALLOWANCE_BYTES = 32L << 10;
 
     /** Beyond the allowances, a leader may be ahead by what its links copy in this time. */
@@ -185,7 +185,7 @@ if (Boolean.getBoolean("t") && cluster.nowMs()%500==0) System.err.println(cluste
 
     private void checkUnreplicated(List<StoredBatches> led) {
         long bytes = led.stream().mapToLong(StoredBatches::unreplicatedBytes).sum();
-        long limit = Math.min(seed.shards(), led.size()) * SHARD_ALLOWANCE_BYTES
+        long limit = BROKER_ALLOWANCE_BYTES + (long) MIB * Math.min(seed.shards(), led.size())
                 + led.size() * PARTITION_ALLOWANCE_BYTES + MAX_AHEAD_SECONDS * seed.links().bytesPerSecond();
         if (bytes > limit)
             throw new AssertionError("a leader has " + bytes + " unreplicated bytes at " + cluster.nowMs() + " ms, more than " + limit);

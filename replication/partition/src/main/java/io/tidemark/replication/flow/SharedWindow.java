@@ -16,6 +16,12 @@ public final class SharedWindow {
     /** The size of all shards' windows together while nothing is replicated. */
     static final long MIN_BYTES = 4L << 20;
 
+    /**
+     * The part of that which remains when writers have been held back for some time. The rate is known by then, and more
+     * would only be a queue of seconds on a slow link.
+     */
+    private static final int SATURATED_ONE_IN = 4;
+
     private final Shard shard;
     private final Clock clock;
     private final ReplicationLimits limits;
@@ -25,6 +31,7 @@ public final class SharedWindow {
     /** At most one entry for each partition of the shard. */
     private final SequencedSet<WriteGate> waiting = new LinkedHashSet<>();
     private long lentBytes;
+    private long saturatedSinceMs;
     private long saturatedUntilMs = Long.MIN_VALUE;
     private boolean isLendingScheduled;
 
@@ -42,6 +49,8 @@ public final class SharedWindow {
     }
 
     void markSaturated() {
+        if (!isSaturated())
+            saturatedSinceMs = nowMs();
         saturatedUntilMs = nowMs() + limits.stallMs();
     }
 
@@ -51,7 +60,12 @@ public final class SharedWindow {
     }
 
     private boolean hasRoom() {
-        return lentBytes < minBytes || lentBytes < minBytes + replicated.get(nowMs());
+        long leastBytes = minBytes / SATURATED_ONE_IN;
+        if (lentBytes < leastBytes)
+            return true;
+        long nowMs = nowMs();
+        boolean isRateKnown = nowMs < saturatedUntilMs && nowMs - saturatedSinceMs >= limits.windowMs();
+        return lentBytes < (isRateKnown ? leastBytes : minBytes) + replicated.get(nowMs);
     }
 
     /** Calls {@link WriteGate#borrow} when it is the gate's turn. A gate that waits already keeps its place. */

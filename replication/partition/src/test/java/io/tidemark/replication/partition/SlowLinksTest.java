@@ -132,4 +132,15 @@ class SlowLinksTest {
         it.followerFetches(2, it.log.logEndOffset(), 1);
         assertThat(it.call(it.partition::backpressure).unreplicatedBytes()).isLessThan(8L * MIB);
     }
+
+    @Test
+    void windowOfASlowLinkShrinksBelowItsFirstSize() {
+        it.lead(1, 1, 2);
+        flood(20);
+        for (int second = 1; second <= 10; second++) {
+            it.passMs(1_000);
+            it.followerFetches(2, second, 1);
+        }
+        assertThat(it.call(it.partition::backpressure).unreplicatedBytes()).isLessThan(3L * MIB);
+    }
 }

@@ -37,7 +37,7 @@ final class HeldProducers extends ClusterProducers {
 
     /** Runs seeds with faults. Fails if too few of them hold writes back and change lanes. */
     public static final class Runner implements LongConsumer {
-        private static final int MAX_USELESS_IN_A_ROW = 15;
+        private static final int MAX_USELESS_IN_A_ROW = 10;
 
         private int uselessInARow;
 

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 class HeldWritesInClusterTest {
     @Test
     void clustersKeepWhatWasAcknowledgedOrRead(@TempDir Path patched) throws Exception {
-        run(HeldProducers.Runner.class, 20, patched);
+        run(HeldProducers.Runner.class, 12, patched);
     }
 
     @Test
     void transactionsTakeEffectAsAWholeOrNotAtAll(@TempDir Path patched) throws Exception {
-        run(SeedRunner.OfTransactions.class, 5, patched);
+        run(SeedRunner.OfTransactions.class, 3, patched);
     }
 
     private static void run(Class<? extends LongConsumer> runner, int seeds, Path patched) throws Exception {

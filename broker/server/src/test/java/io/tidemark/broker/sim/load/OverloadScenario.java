@@ -46,7 +46,11 @@ public abstract class OverloadScenario implements LongConsumer {
         @Override
         void run(OverloadWorld world) {
             world.startLightWriter();
-            world.requireRate(world.seed.links().bytesPerSecond() / 2, LAG_MS + 2_000);
+            // With acks=all, a connection's limit of unanswered requests can be reached before the link is full.
+            OverloadSeed seed = world.seed;
+            long unansweredBytes = (long) seed.writers().count() * WriterConnection.MAX_UNANSWERED * seed.writers().batchBytes() / 2;
+            long pipelined = unansweredBytes * 1_000 / (3L * seed.links().farMs() + 1);
+            world.requireRate(Math.min(seed.links().bytesPerSecond() / 2, pipelined), LAG_MS + 2_000);
         }
     }
 
@@ -84,6 +88,11 @@ System.err.print(" p99="+light.p99Ms()); //DBG
             long bandwidth = world.seed.links().bytesPerSecond();
             world.liveness.markFaulty(FAR_BROKER);
             world.allowBacklog();
+            if (world.seed.seed() % 2 == 0) {
+                // The window shrinks with a gradual decline, so the follower never lags by the lag time.
+                setBandwidth(world, bandwidth / 3);
+                world.runFor(5_000);
+            }
             setBandwidth(world, bandwidth / 8);
             world.await("the slow follower has left", 3 * LAG_MS, () -> world.isrsWith(FAR_BROKER) == 0);
             world.requireRate(bandwidth / 2, LAG_MS);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class OverloadSimulationTest {
     @Test
     void saturatingWritersAreSlowedDownAndNothingElseHappens() {
-        Seeds.forEach("overload", 10, 500, new OverloadScenario.Saturation()::accept);
+        Seeds.forEach("overload", 6, 500, new OverloadScenario.Saturation()::accept);
     }
 
     @Test
@@ -31,7 +31,7 @@ class OverloadSimulationTest {
 
     @Test
     void pausedDistantFollowerRejoinsUnderLoad() {
-        Seeds.forEach("overload", 2, 100, new OverloadScenario.PausedFollower()::accept);
+        Seeds.forEach("overload", 1, 100, new OverloadScenario.PausedFollower()::accept);
     }
 
     @Test

@@ -30,7 +30,7 @@ final class WriterConnection implements ConnectionEvents {
 
     /** Without logins, all clients and brokers are the same user. */
     static final String USER = "ANONYMOUS";
-    private static final int MAX_UNANSWERED = 64;
+    static final int MAX_UNANSWERED = 64;
     private static final int MAX_UNWRITTEN_BYTES = 1 << 20;
     private static final int REQUEST_TIMEOUT_MS = 30_000;
 

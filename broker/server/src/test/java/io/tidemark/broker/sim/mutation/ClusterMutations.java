@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim.mutation;
 
+import io.tidemark.broker.sim.load.OverloadScenario;
 import io.tidemark.broker.group.classic.GroupSeedRunner;
 import io.tidemark.broker.sim.SeedRunner;
 import io.tidemark.broker.sim.ShareStateWriters;
@@ -76,6 +77,27 @@ public final class ClusterMutations {
             new Mutation("a follower that has nothing to fetch never joins the ISR", SeedRunner.class, 14,
                     ISR + "IsrTracker", "left = policy.withIdleJoiners(isr);", "left = isr;"));
 
+    private static final List<Mutation> OF_OVERLOAD = List.of(
+            new Mutation("under load, a leader holds no write back", OverloadScenario.Saturation.class, 0,
+                    "io.tidemark.replication.flow.WriteGate", "if (held.isEmpty() && mayPass(write))", "if (true)"),
+            new Mutation("under load, a follower is caught up only if one fetch copies all that it lacks",
+                    OverloadScenario.Saturation.class, 0, ISR + "ReplicaProgress",
+                    "earlierEnds.removeReached(fetchOffset)", "Long.MIN_VALUE"),
+            new Mutation("under load, a follower rejoins with its old lag", OverloadScenario.LongOutage.class, 0,
+                    ISR + "Followers", "each.resetLag(nowMs);", "continue;"),
+            new Mutation("under load, fetches do not grow", OverloadScenario.PausedFollower.class, 0,
+                    "io.tidemark.broker.follow.FetchSizer", "resize(memoryBytes)", "MIN_BYTES"),
+            new Mutation("under load, fetches wait for the writers' memory", OverloadScenario.Saturation.class, 0,
+                    "io.tidemark.broker.net.memory.FrameMemory", "return own.others;", "return own.largeWrites;"),
+            new Mutation("under load, the high watermark runs ahead of a distant follower that could join",
+                    OverloadScenario.PausedFollower.class, 0, ISR + "IsrPolicy",
+                    "follower.isOneFetchBehind(nowMs, quickLagMs)", "false"),
+            new Mutation("under load, a slow follower throttles the writers for ever",
+                    OverloadScenario.SlowFollower.class, 0, ISR + "Followers", "!isSlow(each, isr)", "true"),
+            new Mutation("under load, a light writer waits behind the records of heavy ones",
+                    OverloadScenario.LightWriter.class, 1, "io.tidemark.broker.follow.ShardFetchers",
+                    "bulk.isConnected()", "false"));
+
     private static final List<Mutation> OF_TRANSACTIONS = List.of(
             new Mutation("a late end of a transaction ends the next one (KAFKA-17754)",
                     SeedRunner.OfTransactions.class, 18, PRODUCER + "ProducerStates",
@@ -144,7 +166,7 @@ public final class ClusterMutations {
                     "found.commonWith(epochs, epochStartOffset, endOffset)", "RemoteLog.EMPTY"));
 
     static final List<Mutation> ALL = Stream
-            .of(OF_REPLICATION, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE, MirrorMutations.ALL)
+            .of(OF_REPLICATION, OF_OVERLOAD, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE, MirrorMutations.ALL)
             .flatMap(List::stream).toList();
 
     private ClusterMutations() {}

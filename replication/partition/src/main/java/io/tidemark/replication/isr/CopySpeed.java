@@ -15,6 +15,9 @@ final class CopySpeed {
     /** The weight that earlier responses keep with each new one. */
     private static final float DECAY = 0.875f;
 
+    /** A response that takes this long halves that weight, since a slow follower has few of them. */
+    private static final long HALVING_MS = 500;
+
     private long sentMs;
     private int sentBytes;
     private float bytes;
@@ -35,8 +38,9 @@ final class CopySpeed {
     void acknowledged(long nowMs) {
         if (sentBytes == 0)
             return;
-        bytes = bytes * DECAY + sentBytes;
-        ms = ms * DECAY + Math.max(1, nowMs - sentMs);
+        float decay = DECAY * HALVING_MS / (HALVING_MS + nowMs - sentMs);
+        bytes = bytes * decay + sentBytes;
+        ms = ms * decay + Math.max(1, nowMs - sentMs);
         sentBytes = 0;
     }
 

@@ -30,6 +30,11 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void slowFollowerLeavesAlthoughItHasFewResponsesToMeasure() {
+        new OverloadScenario.SlowFollower().accept(16);
+    }
+
+    @Test
     void pausedDistantFollowerRejoinsUnderLoad() {
         Seeds.forEach("overload", 1, 100, new OverloadScenario.PausedFollower()::accept);
     }

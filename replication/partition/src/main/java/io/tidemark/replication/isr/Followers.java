@@ -63,17 +63,8 @@ final class Followers {
         }
     }
 
-    /**
-     * Notes which followers keep pace: all but those that are much slower than a member while writers are held back.
-     */
-    void comparePace(BrokerIds isr, boolean isSaturated, long nowMs) {
-        for (ReplicaProgress each : all) {
-            if (!isSaturated || !isSlow(each, isr))
-                each.markKeepingPace(nowMs);
-        }
-    }
-
-    private boolean isSlow(ReplicaProgress follower, BrokerIds isr) {
+    /** Returns whether a member copies much faster than a follower. */
+    boolean isSlow(ReplicaProgress follower, BrokerIds isr) {
         for (ReplicaProgress other : all) {
             if (isr.contains(other.brokerId()) && follower.speed().isSlowBeside(other.speed()))
                 return true;

@@ -15,11 +15,11 @@ import io.tidemark.replication.replica.ReplicationLimits;
  * @param window what the leaders may append beyond their own windows
  */
 public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
-        IsrProposer proposer, SilentBrokers silentBrokers, TransferTimes transfers, SharedWindow window) {
+        IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, TransferTimes transfers, SharedWindow window) {
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
- new TransferTimes(limits), new SharedWindow(shard, clock, limits));
+ new SlowBrokers(limits), new TransferTimes(limits), new SharedWindow(shard, clock, limits));
     }
 
     long nowMs() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which replicas belong into the ISR. Three rules:
  * <ul>
  * <li>A member that has not been caught up for {@code replica.lag.time.max.ms} is removed, and so is one
- * that has held writers back for that long while another member copied much faster ({@link CopySpeed}). A member that
+ * that has held writers back for that long while another member copied much faster ({@link SlowBrokers}). A member that
  * still copies stays if {@code min.insync.replicas} requires it: without it, writers would not be faster but fail.
  * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs}, or longer after a large response
  * ({@link TransferTimes}), while a produce request has waited for
@@ -65,11 +65,29 @@ final class IsrPolicy {
         return left;
     }
 
+    /**
+     * Reports the members that lag and are much slower than another. Unless writes are held back, responses may be so
+     * small that distance looks like slowness; then the lag must be longer than two round trips can explain.
+     */
+    void findSlowMembers(BrokerIds isr, long isrCaughtUpMs, long nowMs) {
+        long lagMs = context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2);
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress follower = followers.get(i);
+            if (isr.contains(follower.brokerId()) && lagsBy(lagMs, follower, isrCaughtUpMs, nowMs)
+                    && followers.isSlow(follower, isr))
+                context.slowBrokers().markDelaying(follower.brokerId(), nowMs);
+        }
+    }
+
     /** A slow follower may still lag as much as one that {@link #isJoining}, or it would join again at once. */
     private boolean isLagging(ReplicaProgress follower, long isrCaughtUpMs, long nowMs) {
         ReplicationLimits limits = context.limits();
-        boolean isSlow = nowMs - follower.keptPaceMs() > limits.replicaLagTimeMaxMs();
+        boolean isSlow = context.slowBrokers().contains(follower.brokerId(), nowMs);
         long lagMs = isSlow ? limits.quickLagMs() : limits.replicaLagTimeMaxMs();
+        return lagsBy(lagMs, follower, isrCaughtUpMs, nowMs);
+    }
+
+    private boolean lagsBy(long lagMs, ReplicaProgress follower, long isrCaughtUpMs, long nowMs) {
         return nowMs - isrCaughtUpMs > lagMs && !follower.isCaughtUp(local.log().logEndOffset(), nowMs, lagMs);
     }
 

@@ -253,7 +253,7 @@ public final class IsrTracker {
         if (followers.count() == 0 || !negotiation.isFree())
             return;
         BrokerIds isr = registration.isr();
-        followers.comparePace(isr, context.window().isSaturated(), context.nowMs());
+        policy.findSlowMembers(isr, isrCaughtUpMs, context.nowMs());
         BrokerIds left = isr.size() < 2 ? isr : policy.withoutLaggards(isr, isrCaughtUpMs, minInsync(), context.nowMs());
         if (left.equals(isr))
             left = policy.withIdleJoiners(isr);

@@ -24,9 +24,6 @@ final class ReplicaProgress {
     /** The time between its last two fetches, if it copied all that the leader had at the first of them. */
     private long fullCopyMs = UNKNOWN;
 
-    /** When it was last found not to slow writers down. */
-    private long keptPaceMs;
-
     /**
      * @param sinceMs counts as its last fetch and as the time it was caught up until it fetches: a new leader gives
      *     its ISR that much time
@@ -70,14 +67,6 @@ final class ReplicaProgress {
 
     CopySpeed speed() {
         return speed;
-    }
-
-    long keptPaceMs() {
-        return keptPaceMs;
-    }
-
-    void markKeepingPace(long nowMs) {
-        keptPaceMs = nowMs;
     }
 
     void markSeen(long nowMs) {
@@ -142,7 +131,6 @@ final class ReplicaProgress {
     void resetLag(long nowMs) {
         lastCaughtUpMs = nowMs;
         lastAdvanceMs = nowMs;
-        keptPaceMs = nowMs;
     }
 
     @Override

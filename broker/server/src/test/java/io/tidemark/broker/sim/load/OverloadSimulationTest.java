@@ -35,6 +35,16 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void distantFollowerOfALightPartitionIsNotSlowBecauseOfOneDelay() {
+        new OverloadScenario.Saturation().accept(92);
+    }
+
+    @Test
+    void slowFollowerLeavesAllOfManyPartitions() {
+        new OverloadScenario.SlowFollower().accept(12);
+    }
+
+    @Test
     void pausedDistantFollowerRejoinsUnderLoad() {
         Seeds.forEach("overload", 1, 100, new OverloadScenario.PausedFollower()::accept);
     }

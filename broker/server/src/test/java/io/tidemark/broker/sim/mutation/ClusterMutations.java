@@ -93,7 +93,7 @@ public final class ClusterMutations {
                     OverloadScenario.PausedFollower.class, 0, ISR + "IsrPolicy",
                     "follower.isOneFetchBehind(nowMs, quickLagMs)", "false"),
             new Mutation("under load, a slow follower throttles the writers for ever",
-                    OverloadScenario.SlowFollower.class, 0, ISR + "Followers", "!isSlow(each, isr)", "true"),
+                    OverloadScenario.SlowFollower.class, 0, ISR + "IsrPolicy", "followers.isSlow(follower, isr)", "false"),
             new Mutation("under load, a light writer waits behind the records of heavy ones",
                     OverloadScenario.LightWriter.class, 1, "io.tidemark.broker.follow.ShardFetchers",
                     "bulk.isConnected()", "false"));

@@ -1,0 +1,40 @@
+package io.tidemark.replication.isr;
+
+import java.util.HashMap;
+import java.util.Map;
+import io.tidemark.replication.replica.ReplicationLimits;
+
+/**
+ * The brokers whose slow copying keeps writers waiting. They are judged by all partitions of the shard together: writers
+ * take turns among partitions, so each one alone is caught up now and then. Owned by the shard; one entry for each broker.
+ */
+final class SlowBrokers {
+    private record Delays(long firstMs, long lastMs) {}
+
+    private final ReplicationLimits limits;
+    private final Map<Integer, Delays> delays = new HashMap<>();
+
+    SlowBrokers(ReplicationLimits limits) {
+        this.limits = limits;
+    }
+
+    /** Records that writers of a partition wait for a broker now, while another member copies much faster. */
+    void markDelaying(int brokerId, long nowMs) {
+        Delays known = delays.get(brokerId);
+        long firstMs = known != null && nowMs - known.lastMs <= maxGapMs(known)
+                ? known.firstMs : nowMs;
+        delays.put(brokerId, new Delays(firstMs, nowMs));
+    }
+
+    /** The longer the delays have lasted, the longer their writers may also be waiting in another shard. */
+    private long maxGapMs(Delays known) {
+        return Math.min(limits.stallMs() + known.lastMs - known.firstMs, limits.replicaLagTimeMaxMs());
+    }
+
+    /** Returns whether a broker has delayed writers again and again for the lag time, and within the last one. */
+    boolean contains(int brokerId, long nowMs) {
+        Delays known = delays.get(brokerId);
+        long lagMs = limits.replicaLagTimeMaxMs();
+        return known != null && known.lastMs - known.firstMs > lagMs && nowMs - known.lastMs <= lagMs;
+    }
+}

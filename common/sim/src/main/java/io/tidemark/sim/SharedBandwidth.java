@@ -1,10 +1,10 @@
 package io.tidemark.sim;
 
+import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.tidemark.common.port.Shard;
 
 /** The bandwidth of one direction between two hosts. The connections that are sending get equal parts of it. */
 final class SharedBandwidth {

@@ -1,9 +1,10 @@
 package io.tidemark.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class SharedBandwidthTest implements ConnectionEvents {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);

@@ -1,10 +1,10 @@
 package io.tidemark.broker.follow;
 
-import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.broker.net.link.BrokerLink;
-import io.tidemark.common.port.Clock;
-import io.tidemark.common.config.NodeConfig;
 import io.tidemark.broker.net.link.RequestLink;
+import io.tidemark.broker.peer.BrokerAddresses;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.sim.SimulatedClock;
 import java.util.function.BiFunction;

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sim;
 
-import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.follow.ShardFetchers;
 import io.tidemark.broker.follow.SimulatedFetchers;
@@ -14,6 +13,7 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.share.MemoryShareStates;
 import io.tidemark.broker.sim.link.SimulatedFetchHandler;
 import io.tidemark.broker.sim.link.SimulatedLink;
+import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -182,9 +182,11 @@ public final class ClusterBroker {
             host.listen(SimulatedLink.PORT, first(),
                     connection -> new SimulatedFetchHandler(connection, first(),
                             fetchSessionFactory, ++sessions,
- (request, handle) -> world.clients.onFollowerRequest(this, request, handle)));
+                            (request, handle) -> world.clients.onFollowerRequest(this, request, handle)));
             first().execute(this::register);
-            every(world.clients.hasDefaultTiming() ? world.configOf(id).get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS) : HEARTBEAT_MS, this::heartbeat);
+            every(world.clients.hasDefaultTiming()
+                    ? world.configOf(id).get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS) : HEARTBEAT_MS,
+                    this::heartbeat);
             pull();
         }
 

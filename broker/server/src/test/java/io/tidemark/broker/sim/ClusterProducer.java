@@ -141,7 +141,8 @@ final class ClusterProducer {
         batch.isInFlight = true;
         batch.wasSent = true;
         byte[][] records = records(batch.values, random);
-        connection.send((incarnation, isDisconnected, callback) -> ProduceAttempt.begin(partition, incarnation,
+        connection.send((incarnation, isDisconnected, callback) -> ProduceAttempt.begin(partition,
+                incarnation,
                 Batches.idempotent(producerId(), (short) 0, batch.sequence, world.scheduler.clock().wallMs(),
                         records),
                 ProduceRequest.ALL, isDisconnected, result -> {

@@ -1,9 +1,8 @@
 package io.tidemark.broker.sim;
 
-import java.util.function.BooleanSupplier;
-import io.tidemark.replication.flow.SimulatedWrite;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
+import io.tidemark.replication.flow.SimulatedWrite;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
@@ -11,6 +10,7 @@ import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A batch at a broker: checks that the partition completes it exactly once, after it has released the records. */

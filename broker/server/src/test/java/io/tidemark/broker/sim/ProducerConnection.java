@@ -1,6 +1,5 @@
 package io.tidemark.broker.sim;
 
-import java.util.function.BooleanSupplier;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.sim.ConnectionEvents;
 import io.tidemark.sim.SimulatedConnection;
@@ -8,6 +7,7 @@ import io.tidemark.sim.SimulatedHost;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -30,7 +30,8 @@ final class ProducerConnection implements ConnectionEvents {
 
     /** The broker's part of a request; it calls back on any of its shards. */
     interface Request {
-        void arrive(ClusterBroker.Incarnation incarnation, BooleanSupplier isDisconnected, Consumer<ProduceResult> callback);
+        void arrive(ClusterBroker.Incarnation incarnation, BooleanSupplier isDisconnected,
+                Consumer<ProduceResult> callback);
     }
 
     private final SimulatedConnection connection;

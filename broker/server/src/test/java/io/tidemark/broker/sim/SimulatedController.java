@@ -1,7 +1,7 @@
 package io.tidemark.broker.sim;
 
-import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -97,7 +97,8 @@ public final class SimulatedController {
     }
 
     long sessionMs() {
-        return world.clients.hasDefaultTiming() ? config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) : SHORT_SESSION_MS;
+        return world.clients.hasDefaultTiming() ? config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS)
+                : SHORT_SESSION_MS;
     }
 
     /** Returns the image of all committed records. */

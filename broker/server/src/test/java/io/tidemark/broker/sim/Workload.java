@@ -47,7 +47,8 @@ public interface Workload {
     }
 
     /** Called when a follower's request has arrived at a leader, which handles it when {@code handle} runs. */
-    default void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request, Runnable handle) {
+    default void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request,
+            Runnable handle) {
         handle.run();
     }
 

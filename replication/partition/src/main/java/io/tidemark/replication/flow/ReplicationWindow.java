@@ -1,6 +1,7 @@
 package io.tidemark.replication.flow;
 
 import java.util.function.BooleanSupplier;
+
 /**
  * The bytes that a leader has appended above its high watermark, and how many that may be: as many as its followers
  * have copied in the last {@link io.tidemark.replication.replica.ReplicationLimits#windowMs}. What exceeds that counts

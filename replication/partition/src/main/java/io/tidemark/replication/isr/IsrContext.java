@@ -1,8 +1,8 @@
 package io.tidemark.replication.isr;
 
-import io.tidemark.replication.flow.SharedWindow;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.flow.SharedWindow;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.replica.ReplicationLimits;
@@ -15,11 +15,12 @@ import io.tidemark.replication.replica.ReplicationLimits;
  * @param window what the leaders may append beyond their own windows
  */
 public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
-        IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, TransferTimes transfers, SharedWindow window) {
+        IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, TransferTimes transfers,
+        SharedWindow window) {
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
- new SlowBrokers(limits), new TransferTimes(limits), new SharedWindow(shard, clock, limits));
+                new SlowBrokers(limits), new TransferTimes(limits), new SharedWindow(shard, clock, limits));
     }
 
     long nowMs() {

@@ -1,11 +1,11 @@
 package io.tidemark.replication.isr;
 
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.util.List;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.ReplicationLimits;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Owned by the shard; stateless.
  */
 final class IsrPolicy {
-    private static final Comparator<ReplicaProgress> FURTHEST_BEHIND_FIRST = Comparator.comparingLong(ReplicaProgress::logEndOffset);
+    private static final Comparator<ReplicaProgress> FURTHEST_BEHIND_FIRST = Comparator
+            .comparingLong(ReplicaProgress::logEndOffset);
 
     private final IsrContext context;
     private final LocalReplica local;
@@ -54,7 +55,8 @@ final class IsrPolicy {
             ReplicaProgress follower = followers.get(i);
             if (!isLagging(follower, isrCaughtUpMs, nowMs))
                 continue;
-            if (nowMs - Math.max(follower.lastAdvanceMs(), isrCaughtUpMs) > context.limits().replicaLagTimeMaxMs())
+            if (nowMs - Math.max(follower.lastAdvanceMs(), isrCaughtUpMs) > context.limits()
+                    .replicaLagTimeMaxMs())
                 left = left.minus(follower.brokerId());
             else
                 copying.add(follower);
@@ -88,7 +90,8 @@ final class IsrPolicy {
     }
 
     private boolean lagsBy(long lagMs, ReplicaProgress follower, long isrCaughtUpMs, long nowMs) {
-        return nowMs - isrCaughtUpMs > lagMs && !follower.isCaughtUp(local.log().logEndOffset(), nowMs, lagMs);
+        return nowMs - isrCaughtUpMs > lagMs
+                && !follower.isCaughtUp(local.log().logEndOffset(), nowMs, lagMs);
     }
 
     /**

@@ -254,7 +254,8 @@ public final class IsrTracker {
             return;
         BrokerIds isr = registration.isr();
         policy.findSlowMembers(isr, isrCaughtUpMs, context.nowMs());
-        BrokerIds left = isr.size() < 2 ? isr : policy.withoutLaggards(isr, isrCaughtUpMs, minInsync(), context.nowMs());
+        BrokerIds left = isr.size() < 2 ? isr
+                : policy.withoutLaggards(isr, isrCaughtUpMs, minInsync(), context.nowMs());
         if (left.equals(isr))
             left = policy.withIdleJoiners(isr);
         if (!left.equals(isr))

@@ -1,8 +1,8 @@
 package io.tidemark.replication.isr;
 
+import io.tidemark.replication.replica.ReplicationLimits;
 import java.util.HashMap;
 import java.util.Map;
-import io.tidemark.replication.replica.ReplicationLimits;
 
 /**
  * The brokers whose slow copying keeps writers waiting. They are judged by all partitions of the shard together: writers

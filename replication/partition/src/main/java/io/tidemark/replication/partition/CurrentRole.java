@@ -51,7 +51,8 @@ final class CurrentRole implements LogJobs.Owner {
         this.local = local;
         this.traffic = traffic;
         this.pending = new PendingRequests(fetches, new PendingProduces(), new PendingDeletes(),
- new WriteGate(context.isr().window(), () -> role instanceof Leader leader && leader.isCommitting(),
+                new WriteGate(context.isr().window(),
+                        () -> role instanceof Leader leader && leader.isCommitting(),
                         () -> role instanceof Leader leader && leader.isAwaitingTransfers()));
         this.trimming = new LogTrimming(context.jobs(), local, fetches::wake, this::goOffline, this::flushed);
         this.isLogHeld = isLogHeld;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.isr.IsrTracker;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOutcome;

@@ -1,13 +1,13 @@
 package io.tidemark.replication.flow;
 
-import java.util.function.BooleanSupplier;
-import org.apache.kafka.common.protocol.Errors;
-import java.util.function.LongConsumer;
-import java.util.Map;
-import io.tidemark.sim.mutation.Mutation;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.sim.mutation.Mutation;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * A simulated client's batch on its way through a partition's back-pressure, as the Produce API passes it.
@@ -15,7 +15,8 @@ import io.tidemark.replication.request.ProduceResult;
  * @param isDisconnected whether the client's connection has closed
  */
 public record SimulatedWrite(Partition partition, ProduceRequest request, BooleanSupplier isDisconnected)
-        implements IncomingWrite {
+        implements
+            IncomingWrite {
     /**
      * Returns a change that is not a bug: each byte counts as 8 KiB, so that the small batches of simulations with faults
      * fill the windows.

@@ -91,7 +91,8 @@ final class SimulatedProducer {
         simulation.produces.add(check);
         incarnation.partition.admit(new SimulatedWrite(incarnation.partition,
                 new ProduceRequest(batch(), AppendOrigin.CLIENT, acks, 300 + random.nextInt(300),
-                        ProduceRequest.ANY_EPOCH, check), () -> !careless && attempt != thisAttempt));
+                        ProduceRequest.ANY_EPOCH, check),
+                () -> !careless && attempt != thisAttempt));
     }
 
     private ByteBuffer batch() {

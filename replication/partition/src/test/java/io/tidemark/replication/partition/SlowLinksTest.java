@@ -1,11 +1,12 @@
 package io.tidemark.replication.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.replication.flow.SimulatedWrite;
-import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceRequest;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests a leader whose healthy followers are far away, or take seconds for a response. */
 class SlowLinksTest {
@@ -28,7 +29,8 @@ class SlowLinksTest {
 
     private void flood(int megabytes) {
         for (int i = 0; i < megabytes; i++)
-            it.run(() -> it.partition.admit(new SimulatedWrite(it.partition, request(1, 1_000_000), () -> false)));
+            it.run(() -> it.partition
+                    .admit(new SimulatedWrite(it.partition, request(1, 1_000_000), () -> false)));
     }
 
     private void sweep() {

@@ -1,13 +1,13 @@
 package io.tidemark.broker.sim.load;
 
+import io.tidemark.broker.sim.ClusterWorld;
+import io.tidemark.broker.sim.SimulatedPartition;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.broker.sim.ClusterWorld;
+import io.tidemark.common.metadata.image.PartitionImage;
 import java.util.HashSet;
 import java.util.Objects;
-import io.tidemark.common.metadata.image.PartitionImage;
 import java.util.Set;
-import io.tidemark.broker.sim.SimulatedPartition;
 
 /** Checks at each commit that no leader changes, and that no healthy broker is fenced or leaves an ISR. */
 final class ClusterLiveness {

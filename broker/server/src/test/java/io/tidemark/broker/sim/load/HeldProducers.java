@@ -1,16 +1,16 @@
 package io.tidemark.broker.sim.load;
 
+import io.tidemark.broker.follow.SimulatedFetchers;
 import io.tidemark.broker.sim.ClusterBroker;
 import io.tidemark.broker.sim.ClusterProducers;
 import io.tidemark.broker.sim.ClusterWorld;
-import org.apache.kafka.common.message.FetchRequestData;
-import java.util.List;
-import java.util.function.LongConsumer;
-import java.util.Objects;
-import io.tidemark.replication.partition.Partition;
-import io.tidemark.broker.follow.SimulatedFetchers;
-import io.tidemark.broker.sim.link.SimulatedLink;
 import io.tidemark.broker.sim.SimulatedPartition;
+import io.tidemark.broker.sim.link.SimulatedLink;
+import io.tidemark.replication.partition.Partition;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+import org.apache.kafka.common.message.FetchRequestData;
 
 /** The usual producers, with fetches so small that partitions change their lanes. Counts that, and held writes. */
 final class HeldProducers extends ClusterProducers {
@@ -23,13 +23,15 @@ final class HeldProducers extends ClusterProducers {
     }
 
     @Override
-    public void check(ClusterWorld world, ClusterBroker broker, SimulatedPartition partition, Partition here) {
+    public void check(ClusterWorld world, ClusterBroker broker, SimulatedPartition partition,
+            Partition here) {
         hasHeldWrites = hasHeldWrites || Objects.requireNonNull(broker.incarnation())
                 .onShardOf(partition.id(), here::backpressure).heldWrites() > 0;
     }
 
     @Override
-    public void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request, Runnable handle) {
+    public void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request,
+            Runnable handle) {
         hasBulkFetches |= request.body() instanceof FetchRequestData fetch
                 && fetch.maxBytes() == SimulatedFetchers.FIRST_BULK_BYTES;
         handle.run();

@@ -1,15 +1,15 @@
 package io.tidemark.broker.sim.load;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.util.function.LongConsumer;
+import io.tidemark.broker.sim.SeedRunner;
+import io.tidemark.replication.flow.SimulatedWrite;
+import io.tidemark.sim.QuietLogging;
+import io.tidemark.sim.Seeds;
 import io.tidemark.sim.mutation.MutatedProduct;
 import java.nio.file.Path;
-import io.tidemark.sim.QuietLogging;
-import io.tidemark.broker.sim.SeedRunner;
-import io.tidemark.sim.Seeds;
-import io.tidemark.replication.flow.SimulatedWrite;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The invariants of the simulations with faults also hold while writes are held back. The campaign is {@code overload}. */
 @ExtendWith(QuietLogging.class)
@@ -25,7 +25,8 @@ class HeldWritesInClusterTest {
     }
 
     private static void run(Class<? extends LongConsumer> runner, int seeds, Path patched) throws Exception {
-        LongConsumer simulation = new MutatedProduct(SimulatedWrite.withSmallWindows(runner), patched).simulation(runner);
+        LongConsumer simulation = new MutatedProduct(SimulatedWrite.withSmallWindows(runner), patched)
+                .simulation(runner);
         Seeds.forEach("overload", seeds, 2_000, simulation::accept);
     }
 }

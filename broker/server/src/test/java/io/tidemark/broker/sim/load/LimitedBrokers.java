@@ -1,20 +1,20 @@
 package io.tidemark.broker.sim.load;
 
-import java.util.ArrayList;
-import io.tidemark.common.port.Clock;
-import io.tidemark.broker.sim.ClusterBroker;
-import io.tidemark.broker.sim.ClusterWorld;
-import java.util.concurrent.Executor;
 import io.tidemark.broker.net.memory.FrameMemory;
 import io.tidemark.broker.net.memory.FrameReservation;
+import io.tidemark.broker.sim.ClusterBroker;
+import io.tidemark.broker.sim.ClusterWorld;
+import io.tidemark.broker.sim.SimulatedPartition;
+import io.tidemark.broker.sim.Workload;
+import io.tidemark.broker.sim.link.SimulatedLink;
+import io.tidemark.common.port.Clock;
 import io.tidemark.replication.partition.History;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.tidemark.broker.sim.link.SimulatedLink;
-import io.tidemark.broker.sim.SimulatedPartition;
 import java.util.TreeMap;
-import io.tidemark.broker.sim.Workload;
+import java.util.concurrent.Executor;
 
 /** Gives the brokers the product's defaults and a limited memory for requests, and accepts writers' connections. */
 final class LimitedBrokers implements Workload {
@@ -49,7 +49,8 @@ final class LimitedBrokers implements Workload {
 
     /** Takes the worst case: the request needs memory, as a large one of a broker that is not recognized yet. */
     @Override
-    public void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request, Runnable handle) {
+    public void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request,
+            Runnable handle) {
         List<FrameReservation> reserved = new ArrayList<>(1);
         Runnable read = () -> {
             reserved.getFirst().release();

@@ -1,12 +1,13 @@
 package io.tidemark.broker.sim.load;
 
-import io.tidemark.broker.sim.ClusterWorld;
-import java.util.List;
-import java.util.function.LongConsumer;
-import io.tidemark.replication.replica.ReplicationLimits;
 import static io.tidemark.broker.sim.load.OverloadSeed.FAR_BROKER;
 import static io.tidemark.broker.sim.load.OverloadSeed.MIB;
+
+import io.tidemark.broker.sim.ClusterWorld;
 import io.tidemark.broker.sim.load.OverloadSeed.Links;
+import io.tidemark.replication.replica.ReplicationLimits;
+import java.util.List;
+import java.util.function.LongConsumer;
 
 /** A course of events in a cluster under load. Runs a seed, and throws if a check fails. */
 public abstract class OverloadScenario implements LongConsumer {
@@ -48,7 +49,8 @@ public abstract class OverloadScenario implements LongConsumer {
             world.startLightWriter();
             // With acks=all, a connection's limit of unanswered requests can be reached before the link is full.
             OverloadSeed seed = world.seed;
-            long unansweredBytes = (long) seed.writers().count() * WriterConnection.MAX_UNANSWERED * seed.writers().batchBytes() / 2;
+            long unansweredBytes = (long) seed.writers().count() * WriterConnection.MAX_UNANSWERED
+                    * seed.writers().batchBytes() / 2;
             long pipelined = unansweredBytes * 1_000 / (3L * seed.links().farMs() + 1);
             world.requireRate(Math.min(seed.links().bytesPerSecond() / 2, pipelined), LAG_MS + 2_000);
         }
@@ -65,7 +67,6 @@ public abstract class OverloadScenario implements LongConsumer {
         void run(OverloadWorld world) {
             PipeliningWriter light = world.startLightWriter();
             world.runFor(8_000);
-System.err.print(" p99="+light.p99Ms()); //DBG
             if (light.p99Ms() > 3L * world.seed.links().farMs() + 100)
                 throw new AssertionError("the light writer's p99 is " + light.p99Ms() + " ms");
         }
@@ -101,7 +102,8 @@ System.err.print(" p99="+light.p99Ms()); //DBG
 
         private static void setBandwidth(OverloadWorld world, long bytesPerSecond) {
             ClusterWorld cluster = world.cluster;
-            cluster.network.setBandwidth(cluster.broker(0).host, cluster.broker(FAR_BROKER).host, bytesPerSecond);
+            cluster.network.setBandwidth(cluster.broker(0).host, cluster.broker(FAR_BROKER).host,
+                    bytesPerSecond);
         }
     }
 

@@ -1,12 +1,12 @@
 package io.tidemark.broker.sim.load;
 
 import io.tidemark.broker.sim.ClusterSeed;
+import io.tidemark.replication.replica.ReplicationLimits;
+import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.sim.LinkLatency;
+import io.tidemark.sim.SeededRandomness;
 import java.util.List;
 import java.util.OptionalInt;
-import io.tidemark.replication.request.ProduceRequest;
-import io.tidemark.replication.replica.ReplicationLimits;
-import io.tidemark.sim.SeededRandomness;
 
 /**
  * The parameters of three brokers and their load.
@@ -14,7 +14,8 @@ import io.tidemark.sim.SeededRandomness;
  * @param leaders the number of brokers that lead partitions, from broker 0 on
  * @param memoryBytes of each broker, for requests
  */
-record OverloadSeed(long seed, Links links, Writers writers, int partitions, int leaders, int shards, long memoryBytes) {
+record OverloadSeed(long seed, Links links, Writers writers, int partitions, int leaders, int shards,
+        long memoryBytes) {
     static final int BROKERS = 3;
     static final int FAR_BROKER = 2;
     static final int MIB = 1 << 20;
@@ -72,7 +73,8 @@ record OverloadSeed(long seed, Links links, Writers writers, int partitions, int
 
     ClusterSeed cluster() {
         return new ClusterSeed(seed, BROKERS, partitions, BROKERS, 2, false, shards, 0, 2,
-                ReplicationLimits.DEFAULT.replicaLagTimeMaxMs(), latency(0), NEVER, NEVER, OptionalInt.of(NEVER), NEVER);
+                ReplicationLimits.DEFAULT.replicaLagTimeMaxMs(), latency(0), NEVER, NEVER,
+                OptionalInt.of(NEVER), NEVER);
     }
 
     static LinkLatency latency(int roundTripMs) {

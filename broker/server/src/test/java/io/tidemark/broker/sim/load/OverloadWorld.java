@@ -1,24 +1,25 @@
 package io.tidemark.broker.sim.load;
 
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import io.tidemark.broker.sim.ClusterBroker;
-import io.tidemark.broker.sim.ClusterWorld;
-import io.tidemark.common.metadata.record.ConfigResourceType;
-import io.tidemark.common.metadata.image.Events;
-import io.tidemark.replication.partition.History;
-import java.util.List;
-import java.util.Map;
-import io.tidemark.common.metadata.record.MetadataRecord;
-import io.tidemark.replication.request.ProduceRequest;
-import io.tidemark.sim.SeededRandomness;
-import io.tidemark.broker.sim.SimulatedPartition;
-import io.tidemark.sim.SimulatedScheduler;
-import org.apache.kafka.common.TopicIdPartition;
-import java.util.TreeMap;
-import org.apache.kafka.common.Uuid;
 import static io.tidemark.broker.sim.load.OverloadSeed.FAR_BROKER;
 import static io.tidemark.broker.sim.load.OverloadSeed.MIB;
+
+import io.tidemark.broker.sim.ClusterBroker;
+import io.tidemark.broker.sim.ClusterWorld;
+import io.tidemark.broker.sim.SimulatedPartition;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.ConfigResourceType;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.replication.partition.History;
+import io.tidemark.replication.request.ProduceRequest;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.SimulatedScheduler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 
 /** Three brokers on links of limited bandwidth, their writers, and the checks that hold in every scenario. */
 final class OverloadWorld {
@@ -54,7 +55,8 @@ final class OverloadWorld {
         cluster.network.reorderDatagrams(Integer.MAX_VALUE);
         cluster.brokers().forEach(this::start);
         await("all brokers take part", 5_000, cluster::allTakePart);
-        List<StoredBatches> created = createTopic("heavy", seed.partitions(), retainedBytes / seed.partitions());
+        List<StoredBatches> created = createTopic("heavy", seed.partitions(),
+                retainedBytes / seed.partitions());
         light.addAll(createTopic("light", 1, MIB));
         liveness = new ClusterLiveness(cluster);
         runFor(2_000);
@@ -66,7 +68,8 @@ final class OverloadWorld {
         OverloadSeed.Links links = seed.links();
         for (ClusterBroker other : cluster.brokers()) {
             boolean isFar = broker.id == FAR_BROKER || other.id == FAR_BROKER;
-            cluster.network.setLatency(broker.host, other.host, OverloadSeed.latency(isFar ? links.farMs() : links.nearMs()));
+            cluster.network.setLatency(broker.host, other.host,
+                    OverloadSeed.latency(isFar ? links.farMs() : links.nearMs()));
             cluster.network.setBandwidth(broker.host, other.host, links.bytesPerSecond());
         }
         cluster.network.setBandwidth(cluster.clientHost, broker.host, 20 * links.bytesPerSecond());
@@ -79,15 +82,18 @@ final class OverloadWorld {
         List<StoredBatches> created = new ArrayList<>();
         for (int number = 0; number < partitions; number++) {
             int leader = number % seed.leaders();
-            records.add(Events.created(Events.partition(id, number, leader, (leader + 1) % OverloadSeed.BROKERS,
-                    (leader + 2) % OverloadSeed.BROKERS)));
-            SimulatedPartition partition = new SimulatedPartition(new TopicIdPartition(id, number, name), new History());
+            records.add(
+                    Events.created(Events.partition(id, number, leader, (leader + 1) % OverloadSeed.BROKERS,
+                            (leader + 2) % OverloadSeed.BROKERS)));
+            SimulatedPartition partition = new SimulatedPartition(new TopicIdPartition(id, number, name),
+                    new History());
             cluster.partitions.add(partition);
             created.add(new StoredBatches(partition, cluster.broker(leader)));
         }
         // A fetch ends with its segment, so segments are larger than most fetches.
         records.add(Events.config(ConfigResourceType.TOPIC, name, new TreeMap<>(Map.of("segment.bytes",
-                Integer.toString(Math.max(MIB, 12 * MIB / partitions)), "retention.bytes", Long.toString(retentionBytes),
+                Integer.toString(Math.max(MIB, 12 * MIB / partitions)), "retention.bytes",
+                Long.toString(retentionBytes),
                 "file.delete.delay.ms", "0"))));
         cluster.controller.commit(records);
         return created;
@@ -99,7 +105,8 @@ final class OverloadWorld {
             PipeliningWriter.Load load = new PipeliningWriter.Load(all.acks().get(i % all.acks().size()),
                     all.batchBytes(), all.bytesPerSecond() / all.count() / seed.leaders());
             for (int leader = 0; leader < seed.leaders(); leader++)
-                writers.add(new PipeliningWriter(cluster, ledBy(leader), load, random.fork("writer " + writers.size())));
+                writers.add(new PipeliningWriter(cluster, ledBy(leader), load,
+                        random.fork("writer " + writers.size())));
         }
     }
 
@@ -109,7 +116,8 @@ final class OverloadWorld {
 
     /** Starts a writer of about 25 small batches a second to another topic of broker 0. */
     PipeliningWriter startLightWriter() {
-        writers.add(new PipeliningWriter(cluster, light, new PipeliningWriter.Load(ProduceRequest.ALL, 200, 3_750),
+        writers.add(new PipeliningWriter(cluster, light,
+                new PipeliningWriter.Load(ProduceRequest.ALL, 200, 3_750),
                 random.fork("light")));
         return writers.getLast();
     }
@@ -121,7 +129,8 @@ final class OverloadWorld {
 
     /** Returns the number of heavily written partitions that have a broker in their ISR. */
     long isrsWith(int broker) {
-        return heavy.stream().filter(each -> each.partition.in(cluster.controller.image()).isr().contains(broker)).count();
+        return heavy.stream()
+                .filter(each -> each.partition.in(cluster.controller.image()).isr().contains(broker)).count();
     }
 
     // ---- running
@@ -146,9 +155,9 @@ final class OverloadWorld {
         long before = committedBytes();
         runFor(ms);
         long rate = (committedBytes() - before) * 1_000 / ms / seed.leaders();
-System.err.print(" rate="+100*rate/seed.links().bytesPerSecond()); //DBG
         if (rate < bytesPerSecond)
-            throw new AssertionError("a leader commits " + rate + " bytes a second instead of " + bytesPerSecond);
+            throw new AssertionError(
+                    "a leader commits " + rate + " bytes a second instead of " + bytesPerSecond);
     }
 
     private long committedBytes() {
@@ -160,7 +169,8 @@ System.err.print(" rate="+100*rate/seed.links().bytesPerSecond()); //DBG
         writers.forEach(PipeliningWriter::stop);
         await("all batches are stored and answered", CLIENT_TIMEOUT_MS,
                 () -> writers.stream().allMatch(PipeliningWriter::isIdle)
-                        && heavy.stream().allMatch(StoredBatches::isComplete) && light.getFirst().isComplete());
+                        && heavy.stream().allMatch(StoredBatches::isComplete)
+                        && light.getFirst().isComplete());
         await("all logs are equal", CLIENT_TIMEOUT_MS, cluster::hasConverged);
         for (PipeliningWriter each : writers) {
             if (!each.failures().isEmpty())
@@ -172,7 +182,6 @@ System.err.print(" rate="+100*rate/seed.links().bytesPerSecond()); //DBG
     }
 
     private void check() {
-if (Boolean.getBoolean("t") && cluster.nowMs()%500==0) System.err.println(cluster.nowMs()+" c="+committedBytes()/1000+" isr2="+isrsWith(2)+" "+heavy.stream().map(e->e.unreplicatedBytes()/1000+"/"+e.leader.incarnation().onShardOf(e.partition.id(), e.replica()::backpressure).heldWrites()).toList()); //DBG
         for (PipeliningWriter each : writers) {
             if (each.blockedMs() > CLIENT_TIMEOUT_MS)
                 throw new AssertionError(each + " has made no progress for " + each.blockedMs() + " ms");
@@ -188,6 +197,7 @@ if (Boolean.getBoolean("t") && cluster.nowMs()%500==0) System.err.println(cluste
         long limit = BROKER_ALLOWANCE_BYTES + (long) MIB * Math.min(seed.shards(), led.size())
                 + led.size() * PARTITION_ALLOWANCE_BYTES + MAX_AHEAD_SECONDS * seed.links().bytesPerSecond();
         if (bytes > limit)
-            throw new AssertionError("a leader has " + bytes + " unreplicated bytes at " + cluster.nowMs() + " ms, more than " + limit);
+            throw new AssertionError("a leader has " + bytes + " unreplicated bytes at " + cluster.nowMs()
+                    + " ms, more than " + limit);
     }
 }

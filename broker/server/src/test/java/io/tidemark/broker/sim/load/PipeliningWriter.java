@@ -1,17 +1,17 @@
 package io.tidemark.broker.sim.load;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import io.tidemark.broker.sim.ClusterWorld;
+import io.tidemark.broker.sim.load.StoredBatches.Batch;
+import io.tidemark.broker.sim.load.WriterConnection.Reply;
 import io.tidemark.sim.ConnectionEvents;
-import java.util.Deque;
-import org.apache.kafka.common.protocol.Errors;
-import java.util.List;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedConnection;
 import io.tidemark.sim.SimulatedShard;
-import io.tidemark.broker.sim.load.StoredBatches.Batch;
-import io.tidemark.broker.sim.load.WriterConnection.Reply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * A producer's connection to one leader, with librdkafka's defaults: it is not idempotent, sends one batch in each
@@ -59,7 +59,8 @@ final class PipeliningWriter implements ConnectionEvents {
     }
 
     private SimulatedConnection connect() {
-        return world.clientHost.connect(shard, partitions.getFirst().leader.host, WriterConnection.PORT, this);
+        return world.clientHost.connect(shard, partitions.getFirst().leader.host, WriterConnection.PORT,
+                this);
     }
 
     private void tick() {

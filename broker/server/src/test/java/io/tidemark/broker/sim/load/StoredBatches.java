@@ -1,12 +1,12 @@
 package io.tidemark.broker.sim.load;
 
+import io.tidemark.broker.sim.ClusterBroker;
+import io.tidemark.broker.sim.SimulatedPartition;
+import io.tidemark.replication.partition.Partition;
 import java.util.ArrayList;
 import java.util.BitSet;
-import io.tidemark.broker.sim.ClusterBroker;
 import java.util.List;
 import java.util.Objects;
-import io.tidemark.replication.partition.Partition;
-import io.tidemark.broker.sim.SimulatedPartition;
 
 /** The batches of one partition, each with one record. Checks that its leader stores each of them once. */
 final class StoredBatches {

@@ -1,24 +1,24 @@
 package io.tidemark.broker.sim.load;
 
-import io.tidemark.replication.record.AppendOrigin;
-import java.util.ArrayDeque;
-import io.tidemark.replication.log.Batches;
-import io.tidemark.common.port.Clock;
-import io.tidemark.broker.sim.ClusterBroker;
-import io.tidemark.sim.ConnectionEvents;
-import java.util.Deque;
-import org.apache.kafka.common.protocol.Errors;
-import io.tidemark.broker.net.memory.FrameMemory;
 import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.broker.net.memory.FrameMemory;
 import io.tidemark.broker.net.memory.FrameReservation;
-import org.jspecify.annotations.Nullable;
+import io.tidemark.broker.sim.ClusterBroker;
+import io.tidemark.broker.sim.load.StoredBatches.Batch;
+import io.tidemark.common.port.Clock;
+import io.tidemark.replication.flow.SimulatedWrite;
+import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.sim.ConnectionEvents;
 import io.tidemark.sim.SimulatedConnection;
-import io.tidemark.replication.flow.SimulatedWrite;
-import io.tidemark.broker.sim.load.StoredBatches.Batch;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A writer's connection at a broker. Models {@code ConnectionMemory} on the product's {@link FrameMemory}: a frame is
@@ -81,7 +81,8 @@ final class WriterConnection implements ConnectionEvents {
     private @Nullable FrameReservation next;
     private long keptBytes;
 
-    WriterConnection(SimulatedConnection connection, ClusterBroker.Incarnation broker, FrameMemory memory, Clock clock) {
+    WriterConnection(SimulatedConnection connection, ClusterBroker.Incarnation broker, FrameMemory memory,
+            Clock clock) {
         this.connection = connection;
         this.broker = broker;
         this.memory = memory;
@@ -124,8 +125,10 @@ final class WriterConnection implements ConnectionEvents {
 
     private void admit(Request request) {
         Partition partition = request.batch.target().replica();
-        ProduceRequest produce = new ProduceRequest(Batches.of(clock.wallMs(), new byte[request.batch.bytes()]),
-                AppendOrigin.CLIENT, request.batch.acks(), REQUEST_TIMEOUT_MS, ProduceRequest.ANY_EPOCH, request);
+        ProduceRequest produce = new ProduceRequest(
+                Batches.of(clock.wallMs(), new byte[request.batch.bytes()]),
+                AppendOrigin.CLIENT, request.batch.acks(), REQUEST_TIMEOUT_MS, ProduceRequest.ANY_EPOCH,
+                request);
         partition.admit(new SimulatedWrite(partition, produce, () -> !connection.isLive()));
     }
 

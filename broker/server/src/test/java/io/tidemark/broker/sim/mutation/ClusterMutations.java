@@ -1,9 +1,9 @@
 package io.tidemark.broker.sim.mutation;
 
-import io.tidemark.broker.sim.load.OverloadScenario;
 import io.tidemark.broker.group.classic.GroupSeedRunner;
 import io.tidemark.broker.sim.SeedRunner;
 import io.tidemark.broker.sim.ShareStateWriters;
+import io.tidemark.broker.sim.load.OverloadScenario;
 import io.tidemark.sim.mutation.Mutation;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class ClusterMutations {
                     PARTITION + "LeaderAppends", "if (produce.request().acks() != ProduceRequest.ALL)",
                     "if (true)"),
             new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class,
-                    323, "io.tidemark.controller.decision.partition.IsrProposals",
+                    361, "io.tidemark.controller.decision.partition.IsrProposals",
                     "return proposal.partitionEpoch() < was.partitionEpoch()", "return false"),
             new Mutation("a fenced leader goes on to serve writes", SeedRunner.class, 41,
                     PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",
@@ -55,7 +55,7 @@ public final class ClusterMutations {
                     PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",
                     "boolean leads = next.isLedBy(context.brokerId()) || role instanceof Leader;"),
             new Mutation("a restarted broker leads by the metadata of its previous registration",
-                    SeedRunner.class, 5, "io.tidemark.broker.replica.ReplicaHost",
+                    SeedRunner.class, 8, "io.tidemark.broker.replica.ReplicaHost",
                     "return ownEpoch >= 0 && dependencies.cache().ownBrokerEpoch() == ownEpoch;",
                     "return true;"),
             new Mutation("a leader appends an unknown producer's second batch before its first",
@@ -70,32 +70,37 @@ public final class ClusterMutations {
                     SeedRunner.class, 325, ISR + "IsrPolicy",
                     "Math.max(local.log().highWatermark(), epochStartOffset)", "local.log().highWatermark()"),
             new Mutation("the high watermark moves while too few replicas are in sync",
-                    SeedRunner.class, 15, ISR + "HighWatermark",
+                    SeedRunner.class, 20, ISR + "HighWatermark",
                     "committedIsr.size() < minInsync ||", ""),
             new Mutation("a follower does not report that its later log start offset is durable",
-                    SeedRunner.class, 46, REPLICA + "LogTrimming", "        onDurable.run();\n", ""),
-            new Mutation("a follower that has nothing to fetch never joins the ISR", SeedRunner.class, 14,
+                    SeedRunner.class, 48, REPLICA + "LogTrimming", "        onDurable.run();\n", ""),
+            new Mutation("a follower that has nothing to fetch never joins the ISR", SeedRunner.class, 16,
                     ISR + "IsrTracker", "left = policy.withIdleJoiners(isr);", "left = isr;"));
 
     private static final List<Mutation> OF_OVERLOAD = List.of(
             new Mutation("under load, a leader holds no write back", OverloadScenario.Saturation.class, 0,
-                    "io.tidemark.replication.flow.WriteGate", "if (held.isEmpty() && mayPass(write))", "if (true)"),
+                    "io.tidemark.replication.flow.WriteGate", "if (held.isEmpty() && mayPass(write))",
+                    "if (true)"),
             new Mutation("under load, a follower is caught up only if one fetch copies all that it lacks",
                     OverloadScenario.Saturation.class, 0, ISR + "ReplicaProgress",
                     "earlierEnds.removeReached(fetchOffset)", "Long.MIN_VALUE"),
-            new Mutation("under load, a follower rejoins with its old lag", OverloadScenario.LongOutage.class, 0,
+            new Mutation("under load, a follower rejoins with its old lag", OverloadScenario.LongOutage.class,
+                    0,
                     ISR + "Followers", "each.resetLag(nowMs);", "continue;"),
             new Mutation("under load, fetches do not grow", OverloadScenario.PausedFollower.class, 0,
                     "io.tidemark.broker.follow.FetchSizer", "resize(memoryBytes)", "MIN_BYTES"),
-            new Mutation("under load, fetches wait for the writers' memory", OverloadScenario.Saturation.class, 0,
-                    "io.tidemark.broker.net.memory.FrameMemory", "return own.others;", "return own.largeWrites;"),
+            new Mutation("under load, fetches wait for the writers' memory",
+                    OverloadScenario.Saturation.class, 11,
+                    "io.tidemark.broker.net.memory.FrameMemory", "return own.others;",
+                    "return own.largeWrites;"),
             new Mutation("under load, the high watermark runs ahead of a distant follower that could join",
                     OverloadScenario.PausedFollower.class, 0, ISR + "IsrPolicy",
                     "follower.isOneFetchBehind(nowMs, quickLagMs)", "false"),
             new Mutation("under load, a slow follower throttles the writers for ever",
-                    OverloadScenario.SlowFollower.class, 0, ISR + "IsrPolicy", "followers.isSlow(follower, isr)", "false"),
+                    OverloadScenario.SlowFollower.class, 0, ISR + "IsrPolicy",
+                    "followers.isSlow(follower, isr)", "false"),
             new Mutation("under load, a light writer waits behind the records of heavy ones",
-                    OverloadScenario.LightWriter.class, 1, "io.tidemark.broker.follow.ShardFetchers",
+                    OverloadScenario.LightWriter.class, 0, "io.tidemark.broker.follow.ShardFetchers",
                     "bulk.isConnected()", "false"));
 
     private static final List<Mutation> OF_TRANSACTIONS = List.of(
@@ -151,7 +156,7 @@ public final class ClusterMutations {
 
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
-                    SeedRunner.OfRemoteStorage.class, 1929, TIER + "PartitionClaim",
+                    SeedRunner.OfRemoteStorage.class, 1933, TIER + "PartitionClaim",
                     Map.of("writer.requireNotReplaced();", "if (leaderEpoch >= 0) return;",
                             "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf",
                             "requireListed(listing, ObjectNames.leader(leaderEpoch));", "")),
@@ -166,7 +171,8 @@ public final class ClusterMutations {
                     "found.commonWith(epochs, epochStartOffset, endOffset)", "RemoteLog.EMPTY"));
 
     static final List<Mutation> ALL = Stream
-            .of(OF_REPLICATION, OF_OVERLOAD, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE, MirrorMutations.ALL)
+            .of(OF_REPLICATION, OF_OVERLOAD, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE,
+                    MirrorMutations.ALL)
             .flatMap(List::stream).toList();
 
     private ClusterMutations() {}

@@ -19,7 +19,7 @@ final class MirrorMutations {
             of("reports the lag of records that are not committed", 3, COPY + "CopyLag",
                     "newest.offset() - leader.log().highWatermark()",
                     "newest.offset() - leader.log().nextOffset()"),
-            of("begins at an offset inside a batch", 50, COPY + "CopySession",
+            of("begins at an offset inside a batch", 68, COPY + "CopySession",
                     "Math.min(sourceStart, batches.first().baseOffset())", "sourceStart"),
             of("goes on after tombstones have expired", 48, COPY + "PartitionCopy",
                     "batches.hasGapsFrom(log.nextOffset())", "false"),

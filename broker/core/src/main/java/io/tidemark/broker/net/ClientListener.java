@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -68,7 +69,7 @@ public final class ClientListener implements AutoCloseable {
      * @param backlog how many connections may wait to be accepted
      * @throws IOException if the address cannot be bound, with a sentence for the operator
      */
-    void bind(int backlog) throws IOException {
+    void bind(int backlog, SocketBuffers buffers) throws IOException {
         InetSocketAddress address = address();
         if (address.isUnresolved())
             throw cannotBeOpened(new UnknownHostException("unknown host " + listener.host()));
@@ -79,7 +80,7 @@ public final class ClientListener implements AutoCloseable {
         } catch (IOException e) {
             throw cannotBeOpened(e);
         }
-        ChannelFuture registered = new ServerBootstrap().group(shards.eventLoops())
+        ChannelFuture registered = buffers.applyTo(new ServerBootstrap()).group(shards.eventLoops())
                 .channel(serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, backlog)

@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
@@ -95,10 +96,10 @@ public final class ClientNetwork implements AutoCloseable {
             for (Listener listener : config.listeners().ofClients()) {
                 ClientListener clientListener = new ClientListener(listener, shards, quota);
                 ports.add(clientListener);
-                clientListener.bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE));
+                clientListener.bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE), SocketBuffers.ofListeners(config));
             }
             if (health.isPresent())
-                health.get().bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE));
+                health.get().bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE), SocketBuffers.AUTOMATIC);
         } catch (IOException e) {
             close();
             throw e;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.frame.SocketBuffers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,7 +34,7 @@ class ClientListenerTest {
     @Test
     void connectionIsRefusedBeforeTheListenerAccepts() throws Exception {
         try (ClientListener clientListener = port(0)) {
-            clientListener.bind(BACKLOG);
+            clientListener.bind(BACKLOG, SocketBuffers.AUTOMATIC);
             assertThat(clientListener.listener().port()).isPositive();
             assertThatThrownBy(() -> new RawClient(clientListener.listener().port()))
                     .isInstanceOf(ConnectException.class);
@@ -43,16 +44,16 @@ class ClientListenerTest {
     @Test
     void addressInUseIsReportedByBind() throws Exception {
         try (ClientListener first = port(0)) {
-            first.bind(BACKLOG);
+            first.bind(BACKLOG, SocketBuffers.AUTOMATIC);
             try (ClientListener second = port(first.listener().port())) {
-                assertThatThrownBy(() -> second.bind(BACKLOG)).isInstanceOf(IOException.class)
+                assertThatThrownBy(() -> second.bind(BACKLOG, SocketBuffers.AUTOMATIC)).isInstanceOf(IOException.class)
                         .hasMessageContainingAll("Failed to bind listener",
                                 "stop the process that uses the port");
             }
         }
         try (ServerSocket other = new ServerSocket(0);
                 ClientListener clientListener = port(other.getLocalPort())) {
-            assertThatThrownBy(() -> clientListener.bind(BACKLOG)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> clientListener.bind(BACKLOG, SocketBuffers.AUTOMATIC)).isInstanceOf(IOException.class);
         }
     }
 
@@ -67,9 +68,9 @@ class ClientListenerTest {
         }
         for (int start = 1; start <= 2; start++) {
             try (ClientListener again = port(oldPort); ClientListener other = port(oldPort)) {
-                again.bind(BACKLOG);
+                again.bind(BACKLOG, SocketBuffers.AUTOMATIC);
                 assertThatThrownBy(() -> new RawClient(oldPort)).isInstanceOf(ConnectException.class);
-                assertThatThrownBy(() -> other.bind(BACKLOG)).as("start %s", start)
+                assertThatThrownBy(() -> other.bind(BACKLOG, SocketBuffers.AUTOMATIC)).as("start %s", start)
                         .isInstanceOf(IOException.class);
             }
         }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.admission.AddressQuotas;
@@ -126,7 +127,7 @@ final class TestNetwork implements AutoCloseable {
         quota = new ConnectionQuota(limits(maxConnections, Integer.MAX_VALUE), addressQuotas,
                 MemoryBudget.unlimited(), clock);
         clientListener = new ClientListener(listenerConfig, shards, quota);
-        clientListener.bind(50);
+        clientListener.bind(50, SocketBuffers.ofListeners(config));
         clientListener.accept(context);
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.console.link.LinkEnvironment;
@@ -41,8 +42,8 @@ record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup sh
         BrokerPlugins plugins, Supplier<Optional<String>> controllerStart) {
 
     /** Returns what opens a shard's connections to other brokers. */
-    BrokerConnector connector(EventLoopShard shard) {
-        return BrokerConnector.of(shard, lookups, linkSecurity, () -> images.get().clusterId());
+    BrokerConnector connector(EventLoopShard shard, SocketBuffers buffers) {
+        return BrokerConnector.of(shard, lookups, linkSecurity, buffers, () -> images.get().clusterId());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.cluster.AlterReplicaLogDirsApi;
 import io.tidemark.broker.api.cluster.DescribeLogDirsApi;
@@ -86,7 +87,7 @@ final class ReplicaService implements BrokerService {
         leaderContact = new LeaderContact(context.environment().clock());
         fetchers = context.shards().all().stream()
                 .map(shard -> new ShardFetchers(shard, environment.clock(), context.config(), context.images()::ownBrokerEpoch,
-                        context::address, context.connector(shard), leaderContact))
+                        context::address, context.connector(shard, SocketBuffers.ofFollowers(context.config())), leaderContact))
                 .toList();
         repairCalls = context.shards().all().stream().map(this::connect).toList();
         damaged = new DamagedReplicas(context.environment().clock());
@@ -109,7 +110,7 @@ final class ReplicaService implements BrokerService {
         // A fenced broker leads no partition, so no request is sent to it.
         BrokerCalls opened = new BrokerCalls(shard,
                 broker -> context.images().isAlive(broker) ? context.address(broker) : Optional.empty(),
-                context.connector(shard));
+                context.connector(shard, SocketBuffers.AUTOMATIC));
         calls.put(opened, shard);
         return opened;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.net.link;
 
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.common.port.EventLoopShard;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -18,8 +19,14 @@ public interface BrokerConnector {
      */
     static BrokerConnector of(EventLoopShard shard, Executor resolver, LinkSecurity security,
             Supplier<String> clusterId) {
+        return of(shard, resolver, security, SocketBuffers.AUTOMATIC, clusterId);
+    }
+
+    /** The same with these sizes of the connections' buffers. */
+    static BrokerConnector of(EventLoopShard shard, Executor resolver, LinkSecurity security,
+            SocketBuffers buffers, Supplier<String> clusterId) {
         return (brokerId, host, port, listener) -> BrokerLink
-                .open(shard, resolver, security, host, port, CONNECT_TIMEOUT_MS, listener)
+                .open(shard, resolver, security, buffers, host, port, CONNECT_TIMEOUT_MS, listener)
                 .expecting(clusterId.get(), brokerId);
     }
 }

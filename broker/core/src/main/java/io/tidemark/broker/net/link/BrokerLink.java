@@ -1,5 +1,6 @@
 package io.tidemark.broker.net.link;
 
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -76,6 +77,7 @@ public final class BrokerLink implements RequestLink {
 
     private final EventLoopShard shard;
     private final LinkSecurity security;
+    private final SocketBuffers buffers;
     private final Listener listener;
     private final @Nullable LinkLogin login;
     private final FrameReceiver receiver = FrameReceiver.ofResponses(PooledByteBufAllocator.DEFAULT);
@@ -90,9 +92,10 @@ public final class BrokerLink implements RequestLink {
     private boolean isConnected;
     private boolean isClosed;
 
-    private BrokerLink(EventLoopShard shard, LinkSecurity security, String host, Listener listener) {
+    private BrokerLink(EventLoopShard shard, LinkSecurity security, SocketBuffers buffers, String host, Listener listener) {
         this.shard = shard;
         this.security = security;
+        this.buffers = buffers;
         this.listener = listener;
         login = security.login(shard, host, new LoggedInLink());
     }
@@ -105,8 +108,13 @@ public final class BrokerLink implements RequestLink {
      */
     public static BrokerLink open(EventLoopShard shard, Executor resolver, LinkSecurity security, String host,
             int port, int timeoutMs, Listener listener) {
+        return open(shard, resolver, security, SocketBuffers.AUTOMATIC, host, port, timeoutMs, listener);
+    }
+
+    static BrokerLink open(EventLoopShard shard, Executor resolver, LinkSecurity security, SocketBuffers buffers,
+            String host, int port, int timeoutMs, Listener listener) {
         shard.requireOwner(listener);
-        BrokerLink link = new BrokerLink(shard, security, host, listener);
+        BrokerLink link = new BrokerLink(shard, security, buffers, host, listener);
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
         if (literal != null) {
             link.connect(host, new InetSocketAddress(literal, port), timeoutMs);
@@ -144,7 +152,7 @@ public final class BrokerLink implements RequestLink {
             fail(address.getHostString() + " does not resolve");
             return;
         }
-        new Bootstrap().group(shard.eventLoop())
+        buffers.applyTo(new Bootstrap()).group(shard.eventLoop())
                 .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs)

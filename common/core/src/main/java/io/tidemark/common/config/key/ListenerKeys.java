@@ -101,21 +101,33 @@ public final class ListenerKeys {
                     "Clients must not exhaust a node's memory: requests wait in their sockets once this much"
                             + " is in memory.")
             .served()
-            .doc("How many bytes of requests may be in memory at once, over all connections. Beyond it no "
-                    + "further request is read until one is answered. 0 and -1 mean no bound. "
-                    + "Unless it is set, it is at most half of the direct memory.");
+            .doc("The memory for requests that are arriving or whose records are not written yet, over "
+                    + "all connections. A request that does not fit waits in its socket. Half is for Produce "
+                    + "requests above 128 KiB, an eighth for smaller ones, an eighth for other requests, and "
+                    + "a quarter for any request above 2 MiB. 0 and -1 mean no bound. Unless it is set, it is "
+                    + "at least a quarter and at most half of the direct memory.");
     public static final ConfigKey<Integer> SOCKET_SEND_BUFFER_BYTES = TABLE
             .bytes("socket.send.buffer.bytes", 102_400)
             .matching("-1 (the system's choice) or a number of bytes (plain, or such as 64KiB) of at "
                     + "least 1",
                     bytes -> bytes == -1 || bytes > 0)
-            .doc("The send buffer of a client's connection in the kernel; -1 leaves it to the system.");
+            .served()
+            .doc("The kernel's send buffer of each connection that a broker accepts, from clients and "
+                    + "from followers. It applies only if you set it; unset or with -1, the kernel grows the "
+                    + "buffer as the link needs. A connection carries about one buffer for each round trip: "
+                    + "the 102400 of Kafka's sample `server.properties` limits a consumer or follower that is "
+                    + "30 ms away to about 3 to 7 MB/s, so remove that line. Linux caps the value at "
+                    + "`net.core.wmem_max`.");
     public static final ConfigKey<Integer> SOCKET_RECEIVE_BUFFER_BYTES = TABLE
             .bytes("socket.receive.buffer.bytes", 102_400)
             .matching("-1 (the system's choice) or a number of bytes (plain, or such as 64KiB) of at "
                     + "least 1",
                     bytes -> bytes == -1 || bytes > 0)
-            .doc("The receive buffer of a client's connection in the kernel; -1 leaves it to the system.");
+            .served()
+            .doc("The kernel's receive buffer of each connection that a broker accepts. It applies only "
+                    + "if you set it; unset or with -1, the kernel grows the buffer as the link needs. The "
+                    + "102400 of Kafka's sample `server.properties` limits a producer that is 30 ms away to "
+                    + "about 3 to 7 MB/s, so remove that line. Linux caps the value at `net.core.rmem_max`.");
     public static final ConfigKey<Integer> SOCKET_LISTEN_BACKLOG_SIZE = TABLE
             .count("socket.listen.backlog.size", 1_024)
             .atLeast(1).served()

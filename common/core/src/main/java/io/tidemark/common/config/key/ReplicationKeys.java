@@ -61,7 +61,10 @@ public final class ReplicationKeys {
             .bytes("replica.fetch.max.bytes", 1_048_576)
             .atLeast(0)
             .served()
-            .doc("The maximum bytes of one partition in a follower's fetch. A single larger batch is still returned.");
+            .doc("The maximum bytes of one partition in a follower's fetch. A single larger batch is "
+                    + "still returned. Unless it is set, a follower that catches up or copies a heavily "
+                    + "written partition exceeds it: its fetches grow with the round-trip time, up to the "
+                    + "size of a whole response.");
     public static final ConfigKey<Integer> REPLICA_FETCH_WAIT_MAX_MS = TABLE
             .ms("replica.fetch.wait.max.ms", 3_000)
             .atLeast(0)
@@ -78,10 +81,15 @@ public final class ReplicationKeys {
                     "Writers with acks=all wait for a slow follower for as long as this, and coming "
                             + "back into the ISR is cheap here.")
             .served()
-            .doc("A follower that has not caught up for this long is removed from the ISR.");
+            .doc("A follower that has not caught up for this long is removed from the ISR. So is one "
+                    + "that has held writers back for this long while another follower copied four times as "
+                    + "fast. A follower that still copies stays if `min.insync.replicas` requires it. A value "
+                    + "below 10000 also lowers how far a leader may run ahead of its followers.");
     public static final ConfigKey<Integer> REPLICA_FETCH_RESPONSE_MAX_BYTES = TABLE
             .bytes("replica.fetch.response.max.bytes", 10_485_760)
-            .atLeast(0).served().doc("The maximum bytes in a follower's fetch, over all partitions.");
+            .atLeast(0).served().doc("The maximum bytes in a follower's fetch, over all partitions. Unless it is set, a "
+                    + "follower outside the ISR may fetch twice as much, so that it gains on the writers. "
+                    + "Fetches grow only within a quarter of the direct memory.");
     public static final ConfigKey<Integer> REPLICA_FETCH_BACKOFF_MS = TABLE
             .ms("replica.fetch.backoff.ms", 1_000)
             .atLeast(0).served()
@@ -94,7 +102,11 @@ public final class ReplicationKeys {
             .matching("-1 (the system's choice) or a number of bytes (plain, or such as 64KiB) of at "
                     + "least 1",
                     bytes -> bytes == -1 || bytes > 0)
-            .doc("The receive buffer of a follower's connection in the kernel; -1 leaves it to the system.");
+            .served()
+            .doc("The kernel's receive buffer of a follower's connections to its leaders. It applies "
+                    + "only if you set it; unset or with -1, the kernel grows the buffer as the link needs. "
+                    + "65536 limits a connection to a leader that is 30 ms away to about 2 to 4 MB/s. Linux "
+                    + "caps the value at `net.core.rmem_max`.");
     public static final ConfigKey<Long> REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS = TABLE
             .ms("replica.high.watermark.checkpoint.interval.ms", 5_000L)
             .atLeast(1).served().doc("How often the high watermarks are checkpointed.");

@@ -32,12 +32,14 @@ public final class ConnectionFetches {
     public static final class RegisteredSession {
         private final int id;
         private final boolean usesIds;
+        private final boolean isOfFollower;
         private final FetchSession session;
         private int nextEpoch = 1;
 
-        RegisteredSession(int id, boolean usesIds, FetchSession session) {
+        RegisteredSession(int id, boolean usesIds, boolean isOfFollower, FetchSession session) {
             this.id = id;
             this.usesIds = usesIds;
+            this.isOfFollower = isOfFollower;
             this.session = session;
         }
 
@@ -118,10 +120,10 @@ public final class ConnectionFetches {
     }
 
     /** Registers a session under a new id; returns null if this connection or this broker has too many. */
-    public @Nullable RegisteredSession register(FetchSession session, boolean usesIds) {
-        if (sessions.size() >= MAX_SESSIONS || !slots.tryAcquire())
+    public @Nullable RegisteredSession register(FetchSession session, boolean usesIds, boolean isOfFollower) {
+        if (sessions.size() >= MAX_SESSIONS || !slots.tryAcquire(isOfFollower))
             return null;
-        RegisteredSession registeredSession = new RegisteredSession(slots.nextId(), usesIds, session);
+        RegisteredSession registeredSession = new RegisteredSession(slots.nextId(), usesIds, isOfFollower, session);
         sessions.put(registeredSession.id(), registeredSession);
         return registeredSession;
     }
@@ -131,7 +133,7 @@ public final class ConnectionFetches {
         RegisteredSession ended = sessions.remove(id);
         if (ended == null)
             return;
-        slots.release();
+        slots.release(ended.isOfFollower);
         ended.session().close();
     }
 

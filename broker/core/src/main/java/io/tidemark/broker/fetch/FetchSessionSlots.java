@@ -3,10 +3,17 @@ package io.tidemark.broker.fetch;
 import io.tidemark.common.port.Randomness;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Limits the number of fetch sessions on a broker, and assigns their ids. Safe on any thread. */
+/**
+ * Limits the number of fetch sessions on a broker, and assigns their ids. Followers have slots of their own, which
+ * consumers cannot take. Safe on any thread.
+ */
 public final class FetchSessionSlots {
+    /** Enough for three connections from each of 32 shards of 40 other brokers. */
+    private static final int MIN_FOLLOWER_SESSIONS = 4_096;
+
     private final int maxSessions;
-    private final AtomicInteger taken = new AtomicInteger();
+    private final AtomicInteger ofConsumers = new AtomicInteger();
+    private final AtomicInteger ofFollowers = new AtomicInteger();
     private final AtomicInteger lastId;
 
     /** @param maxSessions {@code max.incremental.fetch.session.cache.slots} */
@@ -15,15 +22,16 @@ public final class FetchSessionSlots {
         lastId = new AtomicInteger((int) randomness.nextLong() & Integer.MAX_VALUE);
     }
 
-    boolean tryAcquire() {
-        if (taken.incrementAndGet() <= maxSessions)
+    boolean tryAcquire(boolean isFollower) {
+        AtomicInteger taken = isFollower ? ofFollowers : ofConsumers;
+        if (taken.incrementAndGet() <= (isFollower ? Math.max(maxSessions, MIN_FOLLOWER_SESSIONS) : maxSessions))
             return true;
         taken.decrementAndGet();
         return false;
     }
 
-    void release() {
-        taken.decrementAndGet();
+    void release(boolean isFollower) {
+        (isFollower ? ofFollowers : ofConsumers).decrementAndGet();
     }
 
     /**

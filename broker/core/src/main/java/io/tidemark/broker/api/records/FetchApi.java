@@ -186,7 +186,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                 return;
             }
             RegisteredSession registeredSession = wantsSession && !started.isEmpty()
-                    ? fetches.register(started, usesIds())
+                    ? fetches.register(started, usesIds(), replica() >= 0)
                     : null;
             isSessionless = registeredSession == null;
             fetch(started,

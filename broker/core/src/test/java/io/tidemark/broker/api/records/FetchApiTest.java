@@ -239,6 +239,19 @@ class FetchApiTest {
     }
 
     @Test
+    void aFollowerGetsASessionWhenConsumersHaveTakenAllSlots() throws Exception {
+        for (int i = 0; i < TestBroker.FETCH_SLOTS; i++)
+            assertThat(fetch(request(0, FIRST, at(0, 0))).sessionId()).isPositive();
+        FetchRequestData request = request(0, FIRST, at(0, 0));
+        request.replicaState().setReplicaId(TestBroker.OTHER);
+
+        int session = fetch(request).sessionId();
+
+        assertThat(session).isPositive();
+        assertThat(fetch(request(session, FIRST, at(0, 0))).sessionId()).as("its end frees no consumer's slot").isZero();
+    }
+
+    @Test
     void endedSessionsReturnTheirMemory() throws Exception {
         MemoryBudget budget = broker.budget(StateKind.SESSIONS);
         int session = fetch(request(0, FIRST, at(0, 0), at(1, 0))).sessionId();

@@ -140,7 +140,8 @@ public final class ReplicationKeys {
             .served().doc("The maximum bytes in a fetch response, whatever the consumer requests.");
     public static final ConfigKey<Integer> MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS = TABLE
             .count("max.incremental.fetch.session.cache.slots", 1_000)
-            .atLeast(0).served().doc("The maximum number of fetch sessions of a broker.");
+            .atLeast(0).served().doc("The maximum number of consumers' fetch sessions on a broker. Followers have as many "
+                    + "slots of their own, and at least 4,096.");
     public static final ConfigKey<Integer> MAX_REQUEST_PARTITION_SIZE_LIMIT = TABLE
             .count("max.request.partition.size.limit", 2_000)
             .atLeast(1).served()

@@ -70,7 +70,7 @@ final class PluginAccessControl extends AccessControl {
         return (request, responder) -> {
             ClientConnection connection = request.connection();
             Supplier<PluginDecision> rule = () -> new PluginDecision(guard.admit(request),
-                    api.isInterBroker(request) && super.isBroker(request));
+                    BrokerRecognition.claimsToBeBroker(api, request) && super.isBroker(request));
             Consumer<Optional<PluginDecision>> resume = connection.hold(responder, decision -> {
                 connection.attribute(DECISION).set(decision.orElseGet(rule));
                 next.handle(request, responder);

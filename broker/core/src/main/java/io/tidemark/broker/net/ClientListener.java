@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -45,6 +46,7 @@ public final class ClientListener implements AutoCloseable {
     private final Listener listener;
     private final ShardGroup shards;
     private final ConnectionQuota quota;
+    private final @Nullable ConnectionReserve reserve;
     private final RefusedChannels refused = new RefusedChannels();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
 
@@ -55,11 +57,17 @@ public final class ClientListener implements AutoCloseable {
     private volatile @Nullable ListenerContext context;
     private volatile int port;
 
-    /** @param quota shared by the node's listeners */
+    /** Creates a listener that accepts no connection beyond its quota. */
     ClientListener(Listener listener, ShardGroup shards, ConnectionQuota quota) {
+        this(listener, shards, quota, null);
+    }
+
+    /** @param quota shared by the node's listeners */
+    ClientListener(Listener listener, ShardGroup shards, ConnectionQuota quota, @Nullable ConnectionReserve reserve) {
         this.listener = listener;
         this.shards = shards;
         this.quota = quota;
+        this.reserve = reserve;
         port = listener.port();
     }
 
@@ -161,16 +169,20 @@ public final class ClientListener implements AutoCloseable {
             refused.closeAfter(refusalMs, channel);
             return;
         }
-        if (!quota.tryOpen(listener.name(), from)) {
+        if (quota.tryOpen(listener.name(), from)) {
+            count(channel, setupNow.counters(), () -> quota.closed(listener.name(), from));
+            addConnection(channel, setupNow);
+        } else if (reserve != null && quota.tryOpenInReserve(listener.name(), from)) {
+            Probation probation = new Probation(reserve, setupNow.listener());
+            count(channel, setupNow.counters(), () -> quota.closedInReserve(from));
+            probation.start(addConnection(channel, setupNow.withListener(probation)));
+        } else {
             setupNow.counters().closed(CloseReason.TOO_MANY_CONNECTIONS);
             channel.close();
-            return;
         }
-        count(channel, from, setupNow.counters());
-        addConnection(channel, setupNow);
     }
 
-    private void addConnection(SocketChannel channel, ListenerContext setupNow) {
+    private ClientConnection addConnection(SocketChannel channel, ListenerContext setupNow) {
         EventLoopShard shard = shards.shardOf(channel.eventLoop());
         FrameReceiver receiver = new FrameReceiver(channel.alloc(),
                 WireLimits.REQUESTS.withMaxFrameBytes(setupNow.limits().maxFrameBytes()));
@@ -184,14 +196,15 @@ public final class ClientListener implements AutoCloseable {
         else
             channel.config().setRecvByteBufAllocator(new FrameBufferAllocator(receiver));
         channel.pipeline().addLast(connection);
+        return connection;
     }
 
-    private void count(SocketChannel channel, InetAddress from, NetCounters counters) {
+    private void count(SocketChannel channel, NetCounters counters, Runnable whenClosed) {
         counters.opened();
         connections.add(channel);
         channel.closeFuture().addListener(_ -> {
             connections.remove(channel);
-            quota.closed(listener.name(), from);
+            whenClosed.run();
             counters.gone();
         });
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
@@ -94,7 +95,8 @@ public final class ClientNetwork implements AutoCloseable {
         ConnectionLimits.requireEffective(config);
         try {
             for (Listener listener : config.listeners().ofClients()) {
-                ClientListener clientListener = new ClientListener(listener, shards, quota);
+                ClientListener clientListener = new ClientListener(listener, shards, quota,
+ ConnectionReserve.forHeap(Runtime.getRuntime().maxMemory()));
                 ports.add(clientListener);
                 clientListener.bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE), SocketBuffers.ofListeners(config));
             }

@@ -24,4 +24,9 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 record ListenerContext(String listenerName, Clock clock, NetLimits limits, RequestMemory memory,
         ClientMemoryLimit unsent, RequestDecoder decoder, ResponseEncoder encoder, RequestListener listener,
         NetCounters counters, Supplier<ApiVersionsResponseData> unservedApiVersions,
-        ListenerSecurity security) {}
+        ListenerSecurity security) {
+    /** Returns the same context with another receiver of the requests. */
+    ListenerContext withListener(RequestListener other) {
+        return new ListenerContext(listenerName, clock, limits, memory, unsent, decoder, encoder, other, counters, unservedApiVersions, security);
+    }
+}

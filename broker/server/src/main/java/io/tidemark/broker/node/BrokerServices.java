@@ -169,9 +169,8 @@ final class BrokerServices {
 
     /** Returns a router to the handlers of all services. Called once. */
     ApiRouter router() {
-        List<RequestFilter> filters = new ArrayList<>(
-                authorization.after(quotas.requests().filter(authorization::isBroker)));
-        filters.add(new BrokerRecognition(authorization));
+        List<RequestFilter> filters = authorization.after(
+                new BrokerRecognition(authorization::isBroker).andThen(quotas.requests().filter(authorization::isBroker)));
         return new ApiRouter(context.config().nodeId(),
                 services.stream().flatMap(each -> each.handlers().stream()).toList(),
                 filters,

@@ -41,7 +41,7 @@ import org.apache.kafka.common.utils.Time;
  */
 final class NodeStatusExchange {
     private static final String CONNECTION = "node";
-    private static final String CLIENT_ID = "tidemark-status";
+    private static final String CLIENT_ID = NodeStatusApi.CLIENT_ID;
     private static final ByteBuffer NO_BODY = ByteBuffer.allocate(0);
 
     private final ClientTransport transport;

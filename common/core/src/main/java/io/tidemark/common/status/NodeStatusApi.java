@@ -24,6 +24,8 @@ public final class NodeStatusApi {
     public static final short REQUEST_HEADER_VERSION = 1;
     public static final short RESPONSE_HEADER_VERSION = 0;
 
+    /** The client id with which the commands send it. */
+    public static final String CLIENT_ID = "tidemark-status";
     /** The size above which a request is not accepted: the reversal of a mirror with 20,000 topics. */
     public static final int MAX_REQUEST_BYTES = 1 << 20;
 

@@ -58,6 +58,20 @@ public final class ConnectionQuota {
     }
 
     /**
+     * Counts a connection of the {@link ConnectionReserve}, unless its address has too many or a limit of 0 has closed
+     * the listener. It counts towards no other limit.
+     */
+    public boolean tryOpenInReserve(String listener, InetAddress from) {
+        ConnectionLimits now = limits;
+        return now.shared(listener).open() > 0 && now.of(listener).open() > 0 && tryCount(byAddress, from, now.of(from));
+    }
+
+    /** Counts a closed connection of the reserve. */
+    public void closedInReserve(InetAddress from) {
+        uncount(byAddress, from);
+    }
+
+    /**
      * Returns 0 if the address may open another connection now, otherwise the time after which to close it, in
      * milliseconds. (A client that is disconnected at once would connect again at once.)
      */

@@ -148,8 +148,9 @@ public final class ListenerKeys {
             .atLeast(0).dynamic().perListener()
             .served()
             .doc("How many connections a broker keeps open at most; for one listener with the listener's "
-                    + "prefix. Where clients have listeners of their own, the one between brokers is free of the "
-                    + "limit for all.");
+                    + "prefix. Where clients have listeners of their own, the one between brokers is free of "
+                    + "the limit for all. Other brokers and `tidemark cluster status` can still connect at "
+                    + "the limit, unless it is 0.");
     public static final ConfigKey<Integer> MAX_CONNECTIONS_PER_IP = TABLE
             .count("max.connections.per.ip", Integer.MAX_VALUE)
             .atLeast(0).dynamic().served()

@@ -11,6 +11,7 @@ import java.util.List;
 public final class PartitionMetrics implements MetricSource {
     private final List<ShardReplicas> shards;
     private final ReplicaReadings readings;
+    private final BackpressureMetrics backpressure = new BackpressureMetrics();
 
     public PartitionMetrics(List<ShardReplicas> shards, ReplicaReadings readings) {
         this.shards = shards;
@@ -29,7 +30,8 @@ public final class PartitionMetrics implements MetricSource {
     public void addTo(MetricPage page) throws InterruptedException {
         Sums sums = new Sums();
         Families families = new Families(page);
-        for (ReplicaReading each : readings.read()) {
+        List<ReplicaReading> replicas = readings.read();
+        for (ReplicaReading each : replicas) {
             families.add(each);
             sums.add(each);
         }
@@ -38,6 +40,7 @@ public final class PartitionMetrics implements MetricSource {
                     (ShardReplicas each, List<ShardCounts> rows) -> rows.add(ShardCounts.of(each)))
                     .forEach(sums::add);
         sums.addTo(page);
+        backpressure.addTo(page, replicas);
     }
 
     /** The families with a value for each partition. */

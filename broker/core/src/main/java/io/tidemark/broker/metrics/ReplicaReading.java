@@ -1,5 +1,6 @@
 package io.tidemark.broker.metrics;
 
+import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.replication.log.PartitionLog;
@@ -15,7 +16,7 @@ import org.apache.kafka.common.TopicIdPartition;
  */
 public record ReplicaReading(TopicIdPartition id, boolean isLeader, boolean isOffline,
         boolean isHighWatermarkKnown, int replicas, int isr, int minIsr, long bytes, int segments,
-        long startOffset, long lastStableOffset, long highWatermark, long endOffset) {
+        long startOffset, long lastStableOffset, long highWatermark, long endOffset, BackpressureView backpressure) {
     /**
      * Reads a replica. Called on its shard.
      *
@@ -31,7 +32,7 @@ public record ReplicaReading(TopicIdPartition id, boolean isLeader, boolean isOf
                 assigned == null ? 0 : assigned.replicas().size() - assigned.addingReplicas().size(),
                 now == null ? 0 : now.isr().size(),
                 partition.minInsyncReplicas(), log.sizeInBytes(), log.segmentCount(), log.logStartOffset(),
-                log.lastStableOffset(), log.highWatermark(), log.logEndOffset());
+                log.lastStableOffset(), log.highWatermark(), log.logEndOffset(), partition.backpressure());
     }
 
     boolean isUnderReplicated() {

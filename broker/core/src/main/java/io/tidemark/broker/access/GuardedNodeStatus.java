@@ -1,5 +1,6 @@
 package io.tidemark.broker.access;
 
+import io.tidemark.common.status.HeldBackPartition;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.CompletingResponder;
 import io.tidemark.broker.api.NodeStatusHandler;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves a node's status as far as the client may know it. Everybody may ask whether the node is ready. The rest needs
- * Describe on the cluster, throttled clients also DescribeConfigs (as quotas do), and a scrub ClusterAction or Alter.
+ * Describe on the cluster, whatever names clients also DescribeConfigs (as quotas do), and a scrub
+ * ClusterAction or Alter.
  * A request about mirrors needs Alter, unless it is for their description.
  * Topics and share groups are shown only to clients that may describe them. Safe on any thread.
  */
@@ -114,11 +116,18 @@ final class GuardedNodeStatus implements NodeStatusHandler {
             ClientAccess client) {
         ClusterImage image = images.get();
         VisibleStatus visible = new VisibleStatus(client, image.topics());
-        NodeStatusResponse rest = visible.of(complete.toBuilder().clearMirror().build());
+        NodeStatusResponse rest = visible.of(withoutHiddenWriters(complete, client).clearMirror().build());
         if (!complete.hasMirror())
             return rest;
         return rest.toBuilder().setMirror(MirrorAccess.needsAlter(request) ? complete.getMirror()
                 : new MirrorAccess(visible, image.mirrors()).described(complete.getMirror())).build();
+    }
+
+    private static NodeStatusResponse.Builder withoutHiddenWriters(NodeStatusResponse complete, ClientAccess client) {
+        NodeStatusResponse.Builder rest = complete.toBuilder();
+        if (complete.getHeldBackPartitionsCount() > 0 && !client.mayOnCluster(AclOperation.DESCRIBE_CONFIGS))
+            rest.getHeldBackPartitionsBuilderList().forEach(HeldBackPartition.Builder::clearHeaviestWriter);
+        return rest;
     }
 
     private static @Nullable AccessRight missing(NodeStatusRequest request, ClientAccess client) {

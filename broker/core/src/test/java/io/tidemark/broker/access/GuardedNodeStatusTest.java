@@ -246,4 +246,14 @@ class GuardedNodeStatusTest {
         ask(request, DESCRIBE, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS));
         assertThat(handled).isEqualTo(request);
     }
+
+    @Test
+    void aWriterThatIsHeldBackIsNamedOnlyToThoseWhoMayListClients() {
+        complete.addHeldBackPartitionsBuilder().setTopic("open").setHeaviestWriter("loader");
+        complete.addHeldBackPartitionsBuilder().setTopic(SECRET).setHeaviestWriter("accountant");
+
+        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN).toString()).contains("open").doesNotContain("loader", "accountant", SECRET);
+        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS)).toString())
+                .contains("loader").doesNotContain("accountant", SECRET);
+    }
 }

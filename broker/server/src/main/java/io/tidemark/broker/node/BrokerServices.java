@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.status.BackpressureService;
 import io.tidemark.broker.access.BrokerRecognition;
 import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.access.Authorization;
@@ -94,6 +95,7 @@ final class BrokerServices {
         return List.of(new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
                 registry, new HostedLogService(replicas.host(), context.images()),
+                new BackpressureService(replicas.host()),
                 new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),
                 new ClientsService(broker, network, context.environment().faults()),
                 memory(broker, heapBytes));

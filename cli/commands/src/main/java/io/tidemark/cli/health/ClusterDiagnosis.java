@@ -49,6 +49,7 @@ public final class ClusterDiagnosis {
         findings.addAll(
                 partitionFindings(partitions.stream().filter(each -> !isExplainedByBroker(each)).toList()));
         findings.addAll(AgreementFindings.of(cluster));
+        findings.addAll(BackpressureFindings.of(cluster));
         findings.addAll(withoutReserve());
         findings.sort(Comparator.comparing(HealthFinding::severity));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
@@ -63,6 +64,7 @@ public final class ClusterDiagnosis {
         findings.addAll(DiskFindings.ofPartitions(cluster));
         findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));
+        findings.addAll(BackpressureFindings.of(cluster));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
     }
 

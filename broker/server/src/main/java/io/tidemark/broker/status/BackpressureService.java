@@ -1,0 +1,72 @@
+package io.tidemark.broker.status;
+
+import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.status.HeldBackPartition;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.request.FollowerView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Adds the partitions that hold writers back to their leader's status. Safe on any thread. */
+public record BackpressureService(ReplicaHost replicas) implements BrokerService {
+    /** Equally fast followers take turns at being behind, but not by this time, or by this factor. */
+    private static final long SLOW_BEHIND_MS = 250;
+    private static final int SLOW_FACTOR = 4;
+
+    @Override
+    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        if (!request.getIncludeCluster()) {
+            done.run();
+            return;
+        }
+        Set<String> topics = Set.copyOf(request.getTopicsList());
+        FanOut.<ShardReplicas, List<HeldBackPartition>>run(replicas.shards(),
+                (shard, found) -> shard.shard().dispatch(() -> found.accept(read(shard, topics)),
+                        () -> found.accept(List.of())),
+                all -> {
+                    response.addAllHeldBackPartitions(all.stream().flatMap(List::stream)
+                            .sorted(Comparator.comparingLong(HeldBackPartition::getUnreplicatedBytes).reversed())
+                            .limit(NodeStatusApi.MAX_PARTITIONS).toList());
+                    done.run();
+                });
+    }
+
+    private static List<HeldBackPartition> read(ShardReplicas shard, Set<String> topics) {
+        return shard.partitions().stream().filter(each -> topics.isEmpty() || topics.contains(each.id().topic()))
+                .filter(each -> each.isLeader() && each.backpressure().isActive())
+                .map(BackpressureService::describe).toList();
+    }
+
+    private static HeldBackPartition describe(Partition partition) {
+        BackpressureView view = partition.backpressure();
+        HeldBackPartition.Builder described = HeldBackPartition.newBuilder().setTopic(partition.id().topic())
+                .setPartition(partition.id().partition()).setUnreplicatedBytes(view.unreplicatedBytes())
+                .setHeaviestWriter(view.heaviestWriter());
+        slowFollower(partition.followers(), partition.log().logEndOffset()).ifPresent(described::setSlowFollower);
+        return described.build();
+    }
+
+    /** Returns the member of the ISR that is clearly behind all other followers in it, in records and in time. */
+    static OptionalInt slowFollower(List<FollowerView> followers, long logEndOffset) {
+        List<FollowerView> members = followers.stream().filter(FollowerView::inSync)
+                .sorted(Comparator.comparingLong(FollowerView::logEndOffset)).toList();
+        if (members.size() < 2)
+            return OptionalInt.empty();
+        FollowerView last = members.getFirst();
+        FollowerView next = members.get(1);
+        // A follower that has everything does not fetch the partition, so its time is old.
+        long nextBehindMs = next.logEndOffset() >= logEndOffset ? 0 : next.behindMs();
+        boolean isSlow = last.behindMs() >= Math.max(SLOW_BEHIND_MS, SLOW_FACTOR * nextBehindMs)
+                && logEndOffset - last.logEndOffset() > SLOW_FACTOR * (logEndOffset - next.logEndOffset());
+        return isSlow ? OptionalInt.of(last.brokerId()) : OptionalInt.empty();
+    }
+}

@@ -1,5 +1,6 @@
 package io.tidemark.broker.api;
 
+import io.tidemark.broker.access.BrokerRecognition;
 import io.tidemark.broker.access.NoAuthorizer;
 import io.tidemark.broker.api.cluster.AlterReplicaLogDirsApi;
 import io.tidemark.broker.api.cluster.DescribeLogDirsApi;
@@ -112,7 +113,7 @@ public final class TestBroker implements AutoCloseable {
     public final LogStore store;
     public final RequestQuotas quotas = new RequestQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE);
 
-    /** Whether clients have ClusterAction, as far as quotas are concerned. */
+    /** Whether clients have ClusterAction, as far as quotas and the limits on connections are concerned. */
     public volatile boolean areClientsBrokers = true;
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards = ShardGroup.start(1, faults);
@@ -159,7 +160,7 @@ public final class TestBroker implements AutoCloseable {
                 budgets.of(StateKind.CONNECTIONS));
         network.bind();
         ApiRouter router = new ApiRouter(SELF, handlers(feature, random),
-                List.of(quotas.filter(_ -> areClientsBrokers)),
+                List.of(new BrokerRecognition(_ -> areClientsBrokers).andThen(quotas.filter(_ -> areClientsBrokers))),
                 (_, _, responder) -> responder.closeConnection(), images);
         network.accept(router, router, router::unservedApiVersions);
         apply(Events.registered(SELF, 10), Events.unfenced(SELF, 10),

@@ -38,10 +38,14 @@ public final class RawClient implements AutoCloseable {
 
     /** Encodes a request, with its length prefix. */
     public static byte[] frame(ApiKeys key, short version, int correlationId, ApiMessage body) {
+        return frame("raw", key, version, correlationId, body);
+    }
+
+    static byte[] frame(String clientId, ApiKeys key, short version, int correlationId, ApiMessage body) {
         RequestHeaderData header = new RequestHeaderData().setRequestApiKey(key.id)
                 .setRequestApiVersion(version)
                 .setCorrelationId(correlationId)
-                .setClientId("raw");
+                .setClientId(clientId);
         OutgoingFrame frame = new RequestEncoder(UnpooledByteBufAllocator.DEFAULT).encode(header, body);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (SendPart part : frame.parts()) {

@@ -1,5 +1,7 @@
 package io.tidemark.testing.system.commands;
 
+import io.tidemark.cli.health.read.ClusterReader;
+import io.tidemark.cli.health.ObservedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.cluster.ClusterClient;
@@ -88,6 +90,22 @@ class NodeStatusIT {
 
             assertThat(health(address(cluster, 1), "live")).isZero();
             assertThat(health(address(cluster, 1), "ready")).isEqualTo(1);
+        }
+    }
+
+    /** Fails if the command sends a request that the reserve of connections does not admit. */
+    @Test
+    void aNodeWithTooManyConnectionsStillShowsTheClustersStatus() throws Exception {
+        try (TidemarkCluster cluster = TidemarkCluster.create(home, BIN.resolve("tidemark"), 1,
+                "memory.budget.connections.bytes=1\n")) {
+            cluster.startAll();
+            try (ClusterClient client = connect(address(cluster, 1))) {
+                ObservedCluster observed = new ClusterReader(client).readAll();
+
+                assertThat(observed.unread()).isEmpty();
+                assertThat(observed.nodes().getFirst().result()).isInstanceOf(Answered.class);
+                assertThat(observed.nodes().getFirst().directories()).isNotEmpty();
+            }
         }
     }
 

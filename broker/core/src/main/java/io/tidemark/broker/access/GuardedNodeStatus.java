@@ -1,6 +1,5 @@
 package io.tidemark.broker.access;
 
-import io.tidemark.common.status.HeldBackPartition;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.CompletingResponder;
 import io.tidemark.broker.api.NodeStatusHandler;
@@ -9,6 +8,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.Delegation;
+import io.tidemark.common.status.HeldBackPartition;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScanRequest;
@@ -123,7 +123,8 @@ final class GuardedNodeStatus implements NodeStatusHandler {
                 : new MirrorAccess(visible, image.mirrors()).described(complete.getMirror())).build();
     }
 
-    private static NodeStatusResponse.Builder withoutHiddenWriters(NodeStatusResponse complete, ClientAccess client) {
+    private static NodeStatusResponse.Builder withoutHiddenWriters(NodeStatusResponse complete,
+            ClientAccess client) {
         NodeStatusResponse.Builder rest = complete.toBuilder();
         if (complete.getHeldBackPartitionsCount() > 0 && !client.mayOnCluster(AclOperation.DESCRIBE_CONFIGS))
             rest.getHeldBackPartitionsBuilderList().forEach(HeldBackPartition.Builder::clearHeaviestWriter);

@@ -12,7 +12,8 @@ public interface RequestFilter {
     default RequestFilter andThen(RequestFilter second) {
         return new RequestFilter() {
             @Override
-            public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(ApiHandler<Q, R> api,
+            public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(
+                    ApiHandler<Q, R> api,
                     RequestHandler<Q, R> next) {
                 return RequestFilter.this.before(api, second.before(api, next));
             }

@@ -123,7 +123,8 @@ public final class ConnectionFetches {
     public @Nullable RegisteredSession register(FetchSession session, boolean usesIds, boolean isOfFollower) {
         if (sessions.size() >= MAX_SESSIONS || !slots.tryAcquire(isOfFollower))
             return null;
-        RegisteredSession registeredSession = new RegisteredSession(slots.nextId(), usesIds, isOfFollower, session);
+        RegisteredSession registeredSession = new RegisteredSession(slots.nextId(), usesIds, isOfFollower,
+                session);
         sessions.put(registeredSession.id(), registeredSession);
         return registeredSession;
     }

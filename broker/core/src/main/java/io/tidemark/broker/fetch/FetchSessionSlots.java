@@ -24,7 +24,8 @@ public final class FetchSessionSlots {
 
     boolean tryAcquire(boolean isFollower) {
         AtomicInteger taken = isFollower ? ofFollowers : ofConsumers;
-        if (taken.incrementAndGet() <= (isFollower ? Math.max(maxSessions, MIN_FOLLOWER_SESSIONS) : maxSessions))
+        if (taken.incrementAndGet() <= (isFollower ? Math.max(maxSessions, MIN_FOLLOWER_SESSIONS)
+                : maxSessions))
             return true;
         taken.decrementAndGet();
         return false;

@@ -59,7 +59,8 @@ public final class NetworkMetrics implements MetricSource {
             page.counter("tidemark_connections_closed_total", "Connections that this broker has closed.",
                     "reason")
                     .add(network.counters().count(each), each.name().toLowerCase(Locale.ROOT));
-        page.gauge("tidemark_request_memory_bytes", "Bytes reserved for requests that are arriving or not yet written.")
+        page.gauge("tidemark_request_memory_bytes",
+                "Bytes reserved for requests that are arriving or not yet written.")
                 .add(network.requestBytes());
     }
 

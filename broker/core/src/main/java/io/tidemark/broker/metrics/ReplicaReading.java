@@ -1,8 +1,8 @@
 package io.tidemark.broker.metrics;
 
-import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicsImage;
+import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -16,7 +16,8 @@ import org.apache.kafka.common.TopicIdPartition;
  */
 public record ReplicaReading(TopicIdPartition id, boolean isLeader, boolean isOffline,
         boolean isHighWatermarkKnown, int replicas, int isr, int minIsr, long bytes, int segments,
-        long startOffset, long lastStableOffset, long highWatermark, long endOffset, BackpressureView backpressure) {
+        long startOffset, long lastStableOffset, long highWatermark, long endOffset,
+        BackpressureView backpressure) {
     /**
      * Reads a replica. Called on its shard.
      *

@@ -1,7 +1,5 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.broker.net.admission.ConnectionReserve;
-import io.tidemark.broker.net.frame.SocketBuffers;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -19,9 +17,11 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.admission.RefusedChannels;
 import io.tidemark.broker.net.frame.FrameBufferAllocator;
 import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.ShardGroup;
@@ -63,7 +63,8 @@ public final class ClientListener implements AutoCloseable {
     }
 
     /** @param quota shared by the node's listeners */
-    ClientListener(Listener listener, ShardGroup shards, ConnectionQuota quota, @Nullable ConnectionReserve reserve) {
+    ClientListener(Listener listener, ShardGroup shards, ConnectionQuota quota,
+            @Nullable ConnectionReserve reserve) {
         this.listener = listener;
         this.shards = shards;
         this.quota = quota;

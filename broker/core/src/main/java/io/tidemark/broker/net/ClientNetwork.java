@@ -1,11 +1,11 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.broker.net.admission.ConnectionReserve;
-import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.frame.ResponseBuffers;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.config.DynamicBrokerConfig;
@@ -96,12 +96,14 @@ public final class ClientNetwork implements AutoCloseable {
         try {
             for (Listener listener : config.listeners().ofClients()) {
                 ClientListener clientListener = new ClientListener(listener, shards, quota,
- ConnectionReserve.forHeap(Runtime.getRuntime().maxMemory()));
+                        ConnectionReserve.forHeap(Runtime.getRuntime().maxMemory()));
                 ports.add(clientListener);
-                clientListener.bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE), SocketBuffers.ofListeners(config));
+                clientListener.bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE),
+                        SocketBuffers.ofListeners(config));
             }
             if (health.isPresent())
-                health.get().bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE), SocketBuffers.AUTOMATIC);
+                health.get().bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE),
+                        SocketBuffers.AUTOMATIC);
         } catch (IOException e) {
             close();
             throw e;

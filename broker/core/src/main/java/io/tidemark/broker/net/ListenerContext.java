@@ -27,6 +27,7 @@ record ListenerContext(String listenerName, Clock clock, NetLimits limits, Reque
         ListenerSecurity security) {
     /** Returns the same context with another receiver of the requests. */
     ListenerContext withListener(RequestListener other) {
-        return new ListenerContext(listenerName, clock, limits, memory, unsent, decoder, encoder, other, counters, unservedApiVersions, security);
+        return new ListenerContext(listenerName, clock, limits, memory, unsent, decoder, encoder, other,
+                counters, unservedApiVersions, security);
     }
 }

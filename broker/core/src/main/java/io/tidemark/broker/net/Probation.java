@@ -25,10 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class Probation implements RequestListener, ConnectionReserve.Occupant {
     private static final AttributeKey<Probation> KEY = AttributeKey.valueOf(Probation.class.getName());
     /** The default id of Kafka's admin client, and that of the command's own connections. */
-    private static final Pattern STATUS_CLIENT_ID = Pattern.compile("adminclient-\\d+|" + NodeStatusApi.CLIENT_ID);
+    private static final Pattern STATUS_CLIENT_ID = Pattern
+            .compile("adminclient-\\d+|" + NodeStatusApi.CLIENT_ID);
     private static final Set<ApiKeys> STATUS_KEYS = Set.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA,
             ApiKeys.DESCRIBE_CLUSTER, ApiKeys.DESCRIBE_QUORUM, ApiKeys.DESCRIBE_LOG_DIRS,
-            ApiKeys.DESCRIBE_TOPIC_PARTITIONS, ApiKeys.DESCRIBE_CONFIGS, ApiKeys.LIST_PARTITION_REASSIGNMENTS);
+            ApiKeys.DESCRIBE_TOPIC_PARTITIONS, ApiKeys.DESCRIBE_CONFIGS,
+            ApiKeys.LIST_PARTITION_REASSIGNMENTS);
 
     private final ConnectionReserve reserve;
     private final RequestListener node;
@@ -65,7 +67,8 @@ public final class Probation implements RequestListener, ConnectionReserve.Occup
     }
 
     @Override
-    public void onRequest(ClientConnection connection, DecodedRequest.Request request, Responder<ApiMessage> responder) {
+    public void onRequest(ClientConnection connection, DecodedRequest.Request request,
+            Responder<ApiMessage> responder) {
         if (isKept || admits(request.apiKey(), Objects.requireNonNullElse(request.header().clientId(), "")))
             node.onRequest(connection, request, responder);
         else
@@ -81,7 +84,8 @@ public final class Probation implements RequestListener, ConnectionReserve.Occup
     }
 
     @Override
-    public void onNodeStatus(ClientConnection connection, NodeStatusRequest request, Responder<ApiMessage> responder) {
+    public void onNodeStatus(ClientConnection connection, NodeStatusRequest request,
+            Responder<ApiMessage> responder) {
         if (isKept || isOfClusterStatus(request))
             node.onNodeStatus(connection, request, responder);
         else

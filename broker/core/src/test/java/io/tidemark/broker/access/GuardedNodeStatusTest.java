@@ -252,8 +252,10 @@ class GuardedNodeStatusTest {
         complete.addHeldBackPartitionsBuilder().setTopic("open").setHeaviestWriter("loader");
         complete.addHeldBackPartitionsBuilder().setTopic(SECRET).setHeaviestWriter("accountant");
 
-        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN).toString()).contains("open").doesNotContain("loader", "accountant", SECRET);
-        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS)).toString())
+        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN).toString()).contains("open").doesNotContain("loader",
+                "accountant", SECRET);
+        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS))
+                .toString())
                 .contains("loader").doesNotContain("accountant", SECRET);
     }
 }

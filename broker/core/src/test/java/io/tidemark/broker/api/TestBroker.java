@@ -160,7 +160,8 @@ public final class TestBroker implements AutoCloseable {
                 budgets.of(StateKind.CONNECTIONS));
         network.bind();
         ApiRouter router = new ApiRouter(SELF, handlers(feature, random),
-                List.of(new BrokerRecognition(_ -> areClientsBrokers).andThen(quotas.filter(_ -> areClientsBrokers))),
+                List.of(new BrokerRecognition(_ -> areClientsBrokers)
+                        .andThen(quotas.filter(_ -> areClientsBrokers))),
                 (_, _, responder) -> responder.closeConnection(), images);
         network.accept(router, router, router::unservedApiVersions);
         apply(Events.registered(SELF, 10), Events.unfenced(SELF, 10),

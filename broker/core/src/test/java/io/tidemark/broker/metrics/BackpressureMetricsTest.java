@@ -14,7 +14,8 @@ class BackpressureMetricsTest {
     private final BackpressureMetrics metrics = new BackpressureMetrics();
 
     private static ReplicaReading replica(String topic, int partition, int heldWrites, long heldMs) {
-        return new ReplicaReading(new TopicIdPartition(new Uuid(1, 1), partition, topic), true, false, true, 3, 3, 2,
+        return new ReplicaReading(new TopicIdPartition(new Uuid(1, 1), partition, topic), true, false, true,
+                3, 3, 2,
                 0, 1, 0, 0, 0, 0, new BackpressureView(10, heldWrites, heldMs, heldWrites > 0, ""));
     }
 
@@ -31,7 +32,8 @@ class BackpressureMetricsTest {
     @Test
     void onlyTopicsThatHaveHeldWritesBackHaveSeries() {
         assertThat(scrape(replica("a", 0, 0, 0), replica("a", 1, 2, 1_500), replica("b", 0, 0, 0))).hasSize(6)
-                .contains("tidemark_unreplicated_bytes{topic=\"\"} 30", "tidemark_unreplicated_bytes{topic=\"a\"} 20",
+                .contains("tidemark_unreplicated_bytes{topic=\"\"} 30",
+                        "tidemark_unreplicated_bytes{topic=\"a\"} 20",
                         "tidemark_held_back_writes{topic=\"a\"} 2", seconds("a", "1.5"));
     }
 

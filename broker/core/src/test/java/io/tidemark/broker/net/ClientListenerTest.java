@@ -1,11 +1,11 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.broker.net.frame.SocketBuffers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.ShardGroup;
@@ -46,14 +46,16 @@ class ClientListenerTest {
         try (ClientListener first = port(0)) {
             first.bind(BACKLOG, SocketBuffers.AUTOMATIC);
             try (ClientListener second = port(first.listener().port())) {
-                assertThatThrownBy(() -> second.bind(BACKLOG, SocketBuffers.AUTOMATIC)).isInstanceOf(IOException.class)
+                assertThatThrownBy(() -> second.bind(BACKLOG, SocketBuffers.AUTOMATIC))
+                        .isInstanceOf(IOException.class)
                         .hasMessageContainingAll("Failed to bind listener",
                                 "stop the process that uses the port");
             }
         }
         try (ServerSocket other = new ServerSocket(0);
                 ClientListener clientListener = port(other.getLocalPort())) {
-            assertThatThrownBy(() -> clientListener.bind(BACKLOG, SocketBuffers.AUTOMATIC)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> clientListener.bind(BACKLOG, SocketBuffers.AUTOMATIC))
+                    .isInstanceOf(IOException.class);
         }
     }
 

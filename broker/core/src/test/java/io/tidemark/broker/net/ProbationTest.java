@@ -29,7 +29,8 @@ class ProbationTest {
     @TempDir
     private Path root;
 
-    private static boolean isServed(RawClient client, String clientId, ApiMessage request) throws IOException {
+    private static boolean isServed(RawClient client, String clientId, ApiMessage request)
+            throws IOException {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         try {
             client.send(RawClient.frame(clientId, key, key.oldestVersion(), 1, request));
@@ -39,7 +40,8 @@ class ProbationTest {
         }
     }
 
-    private static boolean isServed(TestBroker broker, String clientId, ApiMessage request) throws IOException {
+    private static boolean isServed(TestBroker broker, String clientId, ApiMessage request)
+            throws IOException {
         try (RawClient client = broker.connect()) {
             return isServed(client, clientId, request);
         }
@@ -56,7 +58,8 @@ class ProbationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ONE, "listener.name.plaintext.max.connections=1", "memory.budget.connections.bytes=2500"})
+    @ValueSource(strings = {ONE, "listener.name.plaintext.max.connections=1",
+        "memory.budget.connections.bytes=2500"})
     void brokersAndClusterStatusAreServedAndClientsAreNot(String limit) throws Exception {
         try (TestBroker broker = new TestBroker(root, limit); RawClient _ = occupy(broker)) {
             assertThat(isServed(broker, BrokerLink.CLIENT_ID, listOffsets())).isTrue();
@@ -79,8 +82,10 @@ class ProbationTest {
 
     @Test
     void onlyABrokersConnectionOutlastsTheProbation() throws Exception {
-        try (TestBroker broker = new TestBroker(root, ONE); RawClient _ = occupy(broker);
-                RawClient peer = broker.connect(); RawClient silent = broker.connect()) {
+        try (TestBroker broker = new TestBroker(root, ONE);
+                RawClient _ = occupy(broker);
+                RawClient peer = broker.connect();
+                RawClient silent = broker.connect()) {
             assertThat(isServed(peer, BrokerLink.CLIENT_ID, listOffsets())).isTrue();
 
             assertThat(silent.isClosed()).isTrue();
@@ -90,7 +95,8 @@ class ProbationTest {
 
     @Test
     void theLimitOfAnAddressIncludesTheReserve() throws Exception {
-        try (TestBroker broker = new TestBroker(root, ONE, "max.connections.per.ip=2"); RawClient _ = occupy(broker)) {
+        try (TestBroker broker = new TestBroker(root, ONE, "max.connections.per.ip=2");
+                RawClient _ = occupy(broker)) {
             assertThat(isServed(broker, "shop", listOffsets())).isFalse();
             try (RawClient peer = broker.connect()) {
                 assertThat(isServed(peer, BrokerLink.CLIENT_ID, listOffsets())).isTrue();
@@ -110,8 +116,8 @@ class ProbationTest {
     void theReserveEvictsTheOldestAndKeepsBrokersWithinItsBound() {
         ConnectionReserve reserve = new ConnectionReserve(3, 1, 1);
         List<Integer> evicted = new ArrayList<>();
-        List<ConnectionReserve.Occupant> all = IntStream.range(0, 4)
-                .<ConnectionReserve.Occupant>mapToObj(each -> () -> evicted.add(each)).toList();
+        List<ConnectionReserve.Occupant> all = IntStream
+                .range(0, 4).<ConnectionReserve.Occupant>mapToObj(each -> () -> evicted.add(each)).toList();
         all.forEach(reserve::enter);
 
         assertThat(evicted).containsExactly(0);

@@ -27,7 +27,8 @@ class SocketBuffersTest {
 
     @Test
     void aSizeThatIsSetAppliesEvenIfItIsTheDefault() {
-        NodeConfig config = NodeConfigs.of("socket.send.buffer.bytes=102400", "socket.receive.buffer.bytes=50000",
+        NodeConfig config = NodeConfigs.of("socket.send.buffer.bytes=102400",
+                "socket.receive.buffer.bytes=50000",
                 "replica.socket.receive.buffer.bytes=65536");
         ServerBootstrap server = SocketBuffers.ofListeners(config).applyTo(new ServerBootstrap());
 

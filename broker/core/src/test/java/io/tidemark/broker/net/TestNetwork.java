@@ -1,11 +1,11 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.broker.net.frame.SocketBuffers;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.config.Listener;

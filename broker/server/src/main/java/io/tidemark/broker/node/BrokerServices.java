@@ -1,11 +1,10 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.status.BackpressureService;
-import io.tidemark.broker.access.BrokerRecognition;
-import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.access.Authorization;
+import io.tidemark.broker.access.BrokerRecognition;
 import io.tidemark.broker.access.DelegationHandler;
 import io.tidemark.broker.api.ApiRouter;
+import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.cluster.ClusterService;
 import io.tidemark.broker.api.records.RecordService;
@@ -22,6 +21,7 @@ import io.tidemark.broker.search.SearchService;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.api.ShareService;
+import io.tidemark.broker.status.BackpressureService;
 import io.tidemark.broker.status.ClientsService;
 import io.tidemark.broker.status.HostedLogService;
 import io.tidemark.broker.status.MetadataHistory;
@@ -172,7 +172,8 @@ final class BrokerServices {
     /** Returns a router to the handlers of all services. Called once. */
     ApiRouter router() {
         List<RequestFilter> filters = authorization.after(
-                new BrokerRecognition(authorization::isBroker).andThen(quotas.requests().filter(authorization::isBroker)));
+                new BrokerRecognition(authorization::isBroker)
+                        .andThen(quotas.requests().filter(authorization::isBroker)));
         return new ApiRouter(context.config().nodeId(),
                 services.stream().flatMap(each -> each.handlers().stream()).toList(),
                 filters,

@@ -1,9 +1,9 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.console.link.LinkEnvironment;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.replica.MetadataCache;

@@ -1,6 +1,5 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.cluster.AlterReplicaLogDirsApi;
 import io.tidemark.broker.api.cluster.DescribeLogDirsApi;
@@ -11,6 +10,7 @@ import io.tidemark.broker.follow.ShardFetchers;
 import io.tidemark.broker.metrics.PartitionMetrics;
 import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.metrics.TopicMetrics;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.peer.BrokerCalls;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.repair.DamageRecheck;
@@ -86,8 +86,10 @@ final class ReplicaService implements BrokerService {
                 environment.randomness(), environment.faults());
         leaderContact = new LeaderContact(context.environment().clock());
         fetchers = context.shards().all().stream()
-                .map(shard -> new ShardFetchers(shard, environment.clock(), context.config(), context.images()::ownBrokerEpoch,
-                        context::address, context.connector(shard, SocketBuffers.ofFollowers(context.config())), leaderContact))
+                .map(shard -> new ShardFetchers(shard, environment.clock(), context.config(),
+                        context.images()::ownBrokerEpoch,
+                        context::address,
+                        context.connector(shard, SocketBuffers.ofFollowers(context.config())), leaderContact))
                 .toList();
         repairCalls = context.shards().all().stream().map(this::connect).toList();
         damaged = new DamagedReplicas(context.environment().clock());

@@ -34,14 +34,16 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
                         () -> found.accept(List.of())),
                 all -> {
                     response.addAllHeldBackPartitions(all.stream().flatMap(List::stream)
-                            .sorted(Comparator.comparingLong(HeldBackPartition::getUnreplicatedBytes).reversed())
+                            .sorted(Comparator.comparingLong(HeldBackPartition::getUnreplicatedBytes)
+                                    .reversed())
                             .limit(NodeStatusApi.MAX_PARTITIONS).toList());
                     done.run();
                 });
     }
 
     private static List<HeldBackPartition> read(ShardReplicas shard, Set<String> topics) {
-        return shard.partitions().stream().filter(each -> topics.isEmpty() || topics.contains(each.id().topic()))
+        return shard.partitions().stream()
+                .filter(each -> topics.isEmpty() || topics.contains(each.id().topic()))
                 .filter(each -> each.isLeader() && each.backpressure().isActive())
                 .map(BackpressureService::describe).toList();
     }
@@ -51,7 +53,8 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
         HeldBackPartition.Builder described = HeldBackPartition.newBuilder().setTopic(partition.id().topic())
                 .setPartition(partition.id().partition()).setUnreplicatedBytes(view.unreplicatedBytes())
                 .setHeaviestWriter(view.heaviestWriter());
-        slowFollower(partition.followers(), partition.log().logEndOffset()).ifPresent(described::setSlowFollower);
+        slowFollower(partition.followers(), partition.log().logEndOffset())
+                .ifPresent(described::setSlowFollower);
         return described.build();
     }
 

@@ -34,7 +34,8 @@ final class BackpressureFindings {
     private static List<SlowedPartition> slowedOn(ObservedNode node, ObservedCluster cluster) {
         Map<TopicPartition, HeldBackPartition> reported = new HashMap<>();
         node.reported().getHeldBackPartitionsList()
-                .forEach(each -> reported.put(new TopicPartition(each.getTopic(), each.getPartition()), each));
+                .forEach(
+                        each -> reported.put(new TopicPartition(each.getTopic(), each.getPartition()), each));
         List<SlowedPartition> slowed = new ArrayList<>();
         for (ObservedPartition each : cluster.partitions()) {
             HeldBackPartition status = reported.get(new TopicPartition(each.topic(), each.partition()));
@@ -46,17 +47,21 @@ final class BackpressureFindings {
 
     private static HealthFinding describe(int leader, List<SlowedPartition> slowed) {
         PartitionNames names = PartitionNames.of(slowed.stream().map(SlowedPartition::observed).toList());
-        String problem = "Broker %d holds back the writers of %s, with %s not yet replicated.".formatted(leader,
+        String problem = "Broker %d holds back the writers of %s, with %s not yet replicated.".formatted(
+                leader,
                 names.counted("partition"),
                 Wording.bytes(slowed.stream().mapToLong(each -> each.status().getUnreplicatedBytes()).sum()));
-        String writer = heaviestWriter(slowed).map(" The heaviest writer appears to be %s."::formatted).orElse("");
+        String writer = heaviestWriter(slowed).map(" The heaviest writer appears to be %s."::formatted)
+                .orElse("");
         return slowFollower(slowed)
-                .map(slow -> new HealthFinding("slowFollower", Severity.NOTICE, Subject.broker(slow), null, problem,
+                .map(slow -> new HealthFinding("slowFollower", Severity.NOTICE, Subject.broker(slow), null,
+                        problem,
                         "Broker " + slow + " copies more slowly than the other followers." + writer,
                         "Check the disk, CPU and network of broker " + slow
                                 + ", or move replicas away from it with 'tidemark reassign'.")
                         .about(List.of(leader, slow)))
-                .orElseGet(() -> new HealthFinding("writersHeldBack", Severity.NOTICE, Subject.broker(leader), null, problem,
+                .orElseGet(() -> new HealthFinding("writersHeldBack", Severity.NOTICE, Subject.broker(leader),
+                        null, problem,
                         "They send faster than the followers copy." + writer,
                         "This is normal during a bulk load. If other writers wait too long, limit the heavy one with "
                                 + "'tidemark quotas set', or spread the load over more partitions and brokers.")
@@ -68,14 +73,16 @@ final class BackpressureFindings {
     private static Optional<Integer> slowFollower(List<SlowedPartition> slowed) {
         Map<Integer, Integer> votes = new TreeMap<>();
         for (SlowedPartition each : slowed)
-            each.observed().isr().forEach(broker -> votes.merge(broker, each.isSlowedBy(broker) ? 1 : -1, Integer::sum));
+            each.observed().isr()
+                    .forEach(broker -> votes.merge(broker, each.isSlowedBy(broker) ? 1 : -1, Integer::sum));
         return votes.entrySet().stream().filter(each -> each.getValue() > 0).max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey);
     }
 
     private static Optional<String> heaviestWriter(List<SlowedPartition> slowed) {
         Map<String, Long> bytes = new TreeMap<>();
-        slowed.forEach(each -> bytes.merge(each.status().getHeaviestWriter(), each.status().getUnreplicatedBytes(), Long::sum));
+        slowed.forEach(each -> bytes.merge(each.status().getHeaviestWriter(),
+                each.status().getUnreplicatedBytes(), Long::sum));
         bytes.remove("");
         return bytes.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }

@@ -27,7 +27,8 @@ class BackpressureFindingsTest {
         hold(1).setHeaviestWriter("loader from 10.0.0.7").setUnreplicatedBytes(8_000_000);
 
         assertThat(onlyNotice().code()).isEqualTo("writersHeldBack");
-        assertThat(onlyNotice().text()).contains("orders-0 and orders-1", "loader from 10.0.0.7", "quotas set")
+        assertThat(onlyNotice().text())
+                .contains("orders-0 and orders-1", "loader from 10.0.0.7", "quotas set")
                 .doesNotContain("shop");
     }
 
@@ -55,7 +56,9 @@ class BackpressureFindingsTest {
         hold(0);
         ObservedCluster all = cluster.build();
 
-        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(0, 1))).partitionFindings()).hasSize(1);
-        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(1, 2))).partitionFindings()).isEmpty();
+        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(0, 1))).partitionFindings())
+                .hasSize(1);
+        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(1, 2))).partitionFindings())
+                .isEmpty();
     }
 }

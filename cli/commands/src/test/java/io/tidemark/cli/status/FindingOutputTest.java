@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class FindingOutputTest {
     @Test
     void aWritersNameCannotControlTheTerminal() {
-        HealthFinding finding = new HealthFinding("writersHeldBack", Severity.NOTICE, new Subject(Subject.Kind.BROKER, "1"),
+        HealthFinding finding = new HealthFinding("writersHeldBack", Severity.NOTICE,
+                new Subject(Subject.Kind.BROKER, "1"),
                 null, "", "loader\033[2J\2332J", "", List.of(), new PartitionNames(0, List.of()));
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
@@ -23,6 +24,7 @@ class FindingOutputTest {
         FindingOutput.print(List.of(finding), out);
         new JsonLines(out).write(FindingOutput.json(finding));
 
-        assertThat(text.toString()).contains("loader?[2J?2J", "writersHeldBack").doesNotContain("\033[2J", "\233");
+        assertThat(text.toString()).contains("loader?[2J?2J", "writersHeldBack").doesNotContain("\033[2J",
+                "\233");
     }
 }

@@ -63,7 +63,8 @@ public final class ConnectionQuota {
      */
     public boolean tryOpenInReserve(String listener, InetAddress from) {
         ConnectionLimits now = limits;
-        return now.shared(listener).open() > 0 && now.of(listener).open() > 0 && tryCount(byAddress, from, now.of(from));
+        return now.shared(listener).open() > 0 && now.of(listener).open() > 0
+                && tryCount(byAddress, from, now.of(from));
     }
 
     /** Counts a closed connection of the reserve. */

@@ -25,21 +25,24 @@ public record SocketBuffers(@Nullable Integer sendBytes, @Nullable Integer recei
 
     /** Returns the sizes for the connections over which a broker fetches from leaders. */
     public static SocketBuffers ofFollowers(NodeConfig config) {
-        return new SocketBuffers(null, explicitSize(config, ReplicationKeys.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES));
+        return new SocketBuffers(null,
+                explicitSize(config, ReplicationKeys.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES));
     }
 
     private static @Nullable Integer explicitSize(NodeConfig config, ConfigKey<Integer> key) {
-        Integer bytes = config.get(key);
+        int bytes = config.get(key);
         return config.source(key) == ConfigSource.DEFAULT_CONFIG || bytes < 0 ? null : bytes;
     }
 
     /** Sets the sizes of a connection that is not established yet. */
     public Bootstrap applyTo(Bootstrap client) {
-        return client.option(ChannelOption.SO_SNDBUF, sendBytes).option(ChannelOption.SO_RCVBUF, receiveBytes);
+        return client.option(ChannelOption.SO_SNDBUF, sendBytes).option(ChannelOption.SO_RCVBUF,
+                receiveBytes);
     }
 
     /** Connections inherit the receive buffer from the listening socket, since TCP's handshake depends on its size. */
     public ServerBootstrap applyTo(ServerBootstrap server) {
-        return server.childOption(ChannelOption.SO_SNDBUF, sendBytes).option(ChannelOption.SO_RCVBUF, receiveBytes);
+        return server.childOption(ChannelOption.SO_SNDBUF, sendBytes).option(ChannelOption.SO_RCVBUF,
+                receiveBytes);
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.broker.net.link;
 
-import io.tidemark.broker.net.frame.SocketBuffers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -19,6 +18,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.NetUtil;
 import io.tidemark.broker.net.frame.FrameBufferAllocator;
 import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.DeadPeerDetection;
 import io.tidemark.common.port.EventLoopShard;
@@ -92,7 +92,8 @@ public final class BrokerLink implements RequestLink {
     private boolean isConnected;
     private boolean isClosed;
 
-    private BrokerLink(EventLoopShard shard, LinkSecurity security, SocketBuffers buffers, String host, Listener listener) {
+    private BrokerLink(EventLoopShard shard, LinkSecurity security, SocketBuffers buffers, String host,
+            Listener listener) {
         this.shard = shard;
         this.security = security;
         this.buffers = buffers;
@@ -111,7 +112,8 @@ public final class BrokerLink implements RequestLink {
         return open(shard, resolver, security, SocketBuffers.AUTOMATIC, host, port, timeoutMs, listener);
     }
 
-    static BrokerLink open(EventLoopShard shard, Executor resolver, LinkSecurity security, SocketBuffers buffers,
+    static BrokerLink open(EventLoopShard shard, Executor resolver, LinkSecurity security,
+            SocketBuffers buffers,
             String host, int port, int timeoutMs, Listener listener) {
         shard.requireOwner(listener);
         BrokerLink link = new BrokerLink(shard, security, buffers, host, listener);

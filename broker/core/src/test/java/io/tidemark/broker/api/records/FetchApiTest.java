@@ -248,7 +248,8 @@ class FetchApiTest {
         int session = fetch(request).sessionId();
 
         assertThat(session).isPositive();
-        assertThat(fetch(request(session, FIRST, at(0, 0))).sessionId()).as("its end frees no consumer's slot").isZero();
+        assertThat(fetch(request(session, FIRST, at(0, 0))).sessionId())
+                .as("its end frees no consumer's slot").isZero();
     }
 
     @Test

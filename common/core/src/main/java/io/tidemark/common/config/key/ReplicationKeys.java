@@ -87,7 +87,8 @@ public final class ReplicationKeys {
                     + "below 10000 also lowers how far a leader may run ahead of its followers.");
     public static final ConfigKey<Integer> REPLICA_FETCH_RESPONSE_MAX_BYTES = TABLE
             .bytes("replica.fetch.response.max.bytes", 10_485_760)
-            .atLeast(0).served().doc("The maximum bytes in a follower's fetch, over all partitions. Unless it is set, a "
+            .atLeast(0).served()
+            .doc("The maximum bytes in a follower's fetch, over all partitions. Unless it is set, a "
                     + "follower outside the ISR may fetch twice as much, so that it gains on the writers. "
                     + "Fetches grow only within a quarter of the direct memory.");
     public static final ConfigKey<Integer> REPLICA_FETCH_BACKOFF_MS = TABLE
@@ -140,7 +141,8 @@ public final class ReplicationKeys {
             .served().doc("The maximum bytes in a fetch response, whatever the consumer requests.");
     public static final ConfigKey<Integer> MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS = TABLE
             .count("max.incremental.fetch.session.cache.slots", 1_000)
-            .atLeast(0).served().doc("The maximum number of consumers' fetch sessions on a broker. Followers have as many "
+            .atLeast(0).served()
+            .doc("The maximum number of consumers' fetch sessions on a broker. Followers have as many "
                     + "slots of their own, and at least 4,096.");
     public static final ConfigKey<Integer> MAX_REQUEST_PARTITION_SIZE_LIMIT = TABLE
             .count("max.request.partition.size.limit", 2_000)

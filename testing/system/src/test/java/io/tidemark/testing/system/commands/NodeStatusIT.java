@@ -1,7 +1,5 @@
 package io.tidemark.testing.system.commands;
 
-import io.tidemark.cli.health.read.ClusterReader;
-import io.tidemark.cli.health.ObservedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.cluster.ClusterClient;
@@ -10,6 +8,8 @@ import io.tidemark.cli.cluster.NodeStatusResult;
 import io.tidemark.cli.cluster.NodeStatusResult.Answered;
 import io.tidemark.cli.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.cli.cluster.NodeStatusResult.Reason;
+import io.tidemark.cli.health.ObservedCluster;
+import io.tidemark.cli.health.read.ClusterReader;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;

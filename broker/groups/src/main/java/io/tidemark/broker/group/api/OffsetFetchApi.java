@@ -69,7 +69,7 @@ public final class OffsetFetchApi implements ApiHandler<OffsetFetchRequestData, 
                     groups.submit(group.groupId(),
                             (machine, step, done) -> done
                                     .accept(machine.offsets().fetch(completed, isStable, step)),
-                            error -> OffsetFetchResponse.groupError(group, error, FIRST_WITH_GROUPS),
+                            error -> refusal(group, error, request.version()),
                             callback);
                 },
                 results -> {
@@ -80,6 +80,16 @@ public final class OffsetFetchApi implements ApiHandler<OffsetFetchRequestData, 
                     responder.respond(
                             new OffsetFetchResponse.Builder(responses).build(request.version()).data());
                 });
+    }
+
+    /**
+     * Version 1 has no error for the group, so each requested partition gets it. Java consumers before 3.9 treat
+     * COORDINATOR_NOT_AVAILABLE as fatal in this response; after NOT_COORDINATOR they find the coordinator and retry.
+     */
+    private static OffsetFetchResponseGroup refusal(OffsetFetchRequestGroup group, Errors error,
+            short version) {
+        return OffsetFetchResponse.groupError(group,
+                error == Errors.COORDINATOR_NOT_AVAILABLE ? Errors.NOT_COORDINATOR : error, version);
     }
 
     private static OffsetFetchRequestGroup onlyGroup(OffsetFetchRequestData body) {

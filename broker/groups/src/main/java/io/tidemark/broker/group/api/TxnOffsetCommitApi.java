@@ -142,7 +142,8 @@ public final class TxnOffsetCommitApi
      */
     private static Errors ofVerification(Errors error, short version) {
         return switch (error) {
-            case NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_OR_PARTITION -> Errors.NOT_COORDINATOR;
+            case NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_OR_PARTITION, KAFKA_STORAGE_ERROR ->
+                Errors.NOT_COORDINATOR;
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, NETWORK_EXCEPTION, REQUEST_TIMED_OUT,
                     NOT_ENOUGH_REPLICAS ->
                 Errors.COORDINATOR_NOT_AVAILABLE;

@@ -78,8 +78,7 @@ public final class ListTransactionsApi
                 new HashSet<>(body.producerIdFilters()), body.durationFilter());
         transactions.list(filter, (byShard, error) -> {
             byShard.forEach(response.transactionStates()::addAll);
-            response.setErrorCode(
-                    error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? error.code() : Errors.NONE.code());
+            response.setErrorCode(error.code());
             ListTransactionsResponseData matching = matching(response, body.transactionalIdPattern());
             responder.respond(matching.transactionStates().size() <= MAX_LISTED ? matching
                     : new ListTransactionsResponseData().setErrorCode(Errors.POLICY_VIOLATION.code()));

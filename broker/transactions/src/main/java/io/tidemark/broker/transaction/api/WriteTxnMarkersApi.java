@@ -84,9 +84,18 @@ public final class WriteTxnMarkersApi
                 (each, callback) -> markers.append(each.partition(), each.end(), callback),
                 errors -> {
                     for (int i = 0; i < errors.size(); i++)
-                        appends.get(i).result().setErrorCode(errors.get(i).code());
+                        appends.get(i).result().setErrorCode(ofPartition(errors.get(i)).code());
                     responder.respond(response);
                 });
+    }
+
+    /** Replaces the errors of a group coordinator, which the admin client does not retry in this response. */
+    private static Errors ofPartition(Errors error) {
+        return switch (error) {
+            case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE ->
+                Errors.NOT_LEADER_OR_FOLLOWER;
+            default -> error;
+        };
     }
 
     /** Adds a marker's results to the response, and its appends to {@code appends}. */

@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
 public final class DescribeLogDirsApi
         implements
             ApiHandler<DescribeLogDirsRequestData, DescribeLogDirsResponseData> {
+    private static final short FIRST_WITH_ERROR = 3;
+
     /** One replica, as its shard reports it. */
     private record Replica(TopicPartition partition, @Nullable Path directory, long sizeInBytes,
             long offsetLag, boolean isFuture) {}
@@ -96,9 +98,9 @@ public final class DescribeLogDirsApi
                 found -> {
                     if (found.stream().allMatch(Optional::isPresent))
                         describe(found.stream().flatMap(Optional::stream).flatMap(List::stream).toList(),
-                                responder);
+                                request.version(), responder);
                     else
-                        responder.respond(refusal());
+                        refuse(request.version(), responder);
                 });
     }
 
@@ -119,16 +121,25 @@ public final class DescribeLogDirsApi
         return found;
     }
 
-    private void describe(List<Replica> found, Responder<DescribeLogDirsResponseData> responder) {
+    private void describe(List<Replica> found, short version,
+            Responder<DescribeLogDirsResponseData> responder) {
         try {
             io.execute(() -> responder.respond(described(found)));
         } catch (RejectedExecutionException full) {
-            responder.respond(refusal());
+            refuse(version, responder);
         }
     }
 
-    private static DescribeLogDirsResponseData refusal() {
-        return new DescribeLogDirsResponseData().setErrorCode(Errors.REQUEST_TIMED_OUT.code());
+    /**
+     * Older versions cannot report an overload: clients take a response without directories for a missing right, and an
+     * error of a directory for a failed disk. They retry after a closed connection.
+     */
+    private static void refuse(short version, Responder<DescribeLogDirsResponseData> responder) {
+        if (version < FIRST_WITH_ERROR)
+            responder.closeConnection();
+        else
+            responder
+                    .respond(new DescribeLogDirsResponseData().setErrorCode(Errors.REQUEST_TIMED_OUT.code()));
     }
 
     private DescribeLogDirsResponseData described(List<Replica> found) {

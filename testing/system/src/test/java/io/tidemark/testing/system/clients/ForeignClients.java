@@ -2,20 +2,17 @@ package io.tidemark.testing.system.clients;
 
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ShortLivedJvm;
+import io.tidemark.testing.cluster.install.ClientInstallations;
+import io.tidemark.testing.cluster.install.DebianPackages;
+import io.tidemark.testing.cluster.install.NotInstalled;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The clients, each installed when it is first asked for. What could not be installed once is not tried again.
@@ -39,15 +36,7 @@ final class ForeignClients {
     private final Path distribution;
     private final Path sources;
     private final Path folder;
-    private final Map<String, Outcome> tried = new HashMap<>();
-
-    /** What came of an installation: nothing, or why there is none. */
-    private record Outcome(@Nullable NotInstalled failure) {}
-
-    /** Something that puts files into a folder. */
-    private interface Installation {
-        void run(Path folder) throws IOException, InterruptedException, NotInstalled;
-    }
+    private final ClientInstallations installations;
 
     /**
      * @param distribution the built one, whose jars are those of our own release of Kafka's client
@@ -58,6 +47,7 @@ final class ForeignClients {
         this.distribution = distribution.toAbsolutePath();
         this.sources = sources.toAbsolutePath();
         this.folder = folder.toAbsolutePath();
+        installations = new ClientInstallations(this.folder);
     }
 
     ForeignClient get(Library library) throws IOException, InterruptedException, NotInstalled {
@@ -96,52 +86,21 @@ final class ForeignClients {
                 .filter(jar -> names.matcher(jar.getFileName().toString()).matches()).map(Path::toString);
     }
 
-    /** Debian's packages belong to Debian's python, whichever comes first on the path. */
     private ForeignClient python(String program) throws IOException, InterruptedException, NotInstalled {
-        DebianPackages packages = debian();
-        return new ClientProgram(Command.in(packages.root(), packages.program("python3"),
-                sources.resolve("python").resolve(program).toString())
-                .withEnvironment(packages.environment()));
+        return new ClientProgram(debian().python(sources.resolve("python").resolve(program)));
     }
 
     private DebianPackages debian() throws IOException, InterruptedException, NotInstalled {
-        return new DebianPackages(
-                once("debian", target -> DebianPackages.install(target, DEBIAN)).resolve("root"));
+        return installations.debian("debian", DEBIAN);
     }
 
     private Path npm() throws IOException, InterruptedException, NotInstalled {
-        return once("npm", target -> NpmPackages.install(sources.resolve("node"), target));
+        return installations.npm("npm", sources.resolve("node"));
     }
 
     /** Returns the program that uses npm's clients of the schema registry. */
     Command serializers() throws IOException, InterruptedException, NotInstalled {
-        return Command.in(once("schemas", target -> NpmPackages.install(sources.resolve("schemas"), target)),
+        return Command.in(installations.npm("schemas", sources.resolve("schemas")),
                 "node", "serializers.mjs");
-    }
-
-    private Path once(String name, Installation installation)
-            throws IOException, InterruptedException, NotInstalled {
-        Path target = folder.resolve(name);
-        Outcome before = tried.get(name);
-        if (before == null) {
-            before = outcome(installation, target);
-            tried.put(name, before);
-        }
-        if (before.failure() != null)
-            throw before.failure();
-        return target;
-    }
-
-    /** The build runs tests in several JVMs, of which one installs and the others wait. */
-    private static Outcome outcome(Installation installation, Path target)
-            throws IOException, InterruptedException {
-        try (FileChannel file = FileChannel.open(Path.of(target + ".lock"), StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE); FileLock lock = file.lock()) {
-            if (lock.isValid())
-                installation.run(target);
-            return new Outcome(null);
-        } catch (NotInstalled reason) {
-            return new Outcome(reason);
-        }
     }
 }

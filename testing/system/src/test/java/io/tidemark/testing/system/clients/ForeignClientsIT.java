@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.install.NotInstalled;
 import io.tidemark.testing.system.clients.ForeignClient.About;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.install.NotInstalled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -7,6 +7,7 @@ import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.install.NotInstalled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.tidemark.testing.system.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.ChosenServers;
+import io.tidemark.testing.cluster.install.NotInstalled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
-package io.tidemark.testing.system.clients;
+package io.tidemark.testing.cluster.install;
 
 /** Thrown if a client cannot be installed on this machine; the message is one sentence with the reason. */
-final class NotInstalled extends Exception {
+public final class NotInstalled extends Exception {
     private static final long serialVersionUID = 1L;
 
-    NotInstalled(String reason) {
+    public NotInstalled(String reason) {
         super(reason);
     }
 }

@@ -1,4 +1,4 @@
-package io.tidemark.testing.system.clients;
+package io.tidemark.testing.cluster.install;
 
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.Command.Ended;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param root the folder into which the packages were unpacked
  */
-record DebianPackages(Path root) {
+public record DebianPackages(Path root) {
     private static final Duration FETCHING = Duration.ofMinutes(1);
     private static final Duration UPDATING = Duration.ofMinutes(2);
     private static final Pattern LACKING = Pattern.compile("^Inst (\\S+) \\(", Pattern.MULTILINE);
@@ -77,7 +77,7 @@ record DebianPackages(Path root) {
     }
 
     /** The environment variables by which programs find the libraries and modules in the folder. */
-    Map<String, String> environment() throws IOException {
+    public Map<String, String> environment() throws IOException {
         try (Stream<Path> folders = Files.walk(root, 3)) {
             String libraries = folders.filter(Files::isDirectory)
                     .filter(each -> each.getFileName().toString().endsWith("-linux-gnu"))
@@ -87,8 +87,13 @@ record DebianPackages(Path root) {
         }
     }
 
+    /** Returns the command for a script. Debian's packages belong to Debian's python, whichever comes first on the path. */
+    public Command python(Path script) throws IOException {
+        return Command.in(root, program("python3"), script.toString()).withEnvironment(environment());
+    }
+
     /** Returns a package's program, from the folder or from the system. */
-    String program(String name) {
+    public String program(String name) {
         Path own = root.resolve("usr/bin").resolve(name);
         return Files.isExecutable(own) ? own.toString() : "/usr/bin/" + name;
     }

@@ -1,4 +1,4 @@
-package io.tidemark.testing.system.clients;
+package io.tidemark.testing.cluster.install;
 
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.Command.Ended;

@@ -44,10 +44,12 @@ final class AgainstBench {
                 .distribution(arguments.getFirst());
         Figures figures = BenchmarkRunner.machine();
         figures.put("earlier", earlier.toString());
+        DisruptionTotals disruptions = DisruptionTotals.start();
         Path directory = Files.createTempDirectory(parent, "bench-");
         try {
             List<HotPath> slower = new BuildComparison(ChosenServers.INSTALLATION, earlier, paths)
                     .measure(directory, figures);
+            disruptions.put("total", figures);
             figures.put("slower", slower.stream().map(HotPath::key).collect(Collectors.joining(" ")));
             System.out.println(figures.json());
             return !slower.isEmpty();

@@ -76,7 +76,9 @@ record BenchmarkRunner(String name, Class<?> main, List<String> flags, Map<Strin
 
     private void measure(String part, Path directory) throws Exception {
         Figures figures = new Figures();
+        DisruptionTotals disruptions = DisruptionTotals.start();
         Objects.requireNonNull(parts.get(part)).measure(directory, figures);
+        disruptions.put(part.replace('-', '_') + "_total", figures);
         System.out.print(figures.lines());
     }
 }

@@ -5,9 +5,11 @@ import io.tidemark.testing.cluster.KafkaCluster;
 import io.tidemark.testing.cluster.Namespaces;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.ServerProcess;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,6 +47,14 @@ public final class Clusters {
     public static Admin admin(String bootstrapServers) {
         return Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
                 AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 200));
+    }
+
+    /** Closes a cluster, and waits until its nodes have ended, so that their files can be deleted. */
+    public static void closeAndAwait(ServerCluster cluster) throws Exception {
+        List<ServerProcess> processes = cluster.nodes().stream().map(cluster::process).toList();
+        cluster.close();
+        for (ServerProcess each : processes)
+            each.awaitEnd();
     }
 
     /** Waits until a client sees all nodes in the cluster. */

@@ -1,6 +1,7 @@
 package io.tidemark.testing.bench;
 
 import io.tidemark.testing.bench.ClusterComparison.Pair;
+import io.tidemark.testing.cluster.liveness.Disruptions;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
@@ -36,6 +37,16 @@ public final class Figures {
         put(key + "_" + baseline, median(rounds, each -> figure.applyAsDouble(each.baseline())));
         put(key + "_ratio", median(rounds,
                 each -> figure.applyAsDouble(each.subject()) / figure.applyAsDouble(each.baseline())));
+    }
+
+    /** Adds {@code PREFIX_isr_exits}, {@code PREFIX_fencings} and the elections, each with a suffix. */
+    public void put(String prefix, String suffix, Disruptions disruptions) {
+        put(prefix + "_isr_exits" + suffix, disruptions.isrExits());
+        put(prefix + "_fencings" + suffix, disruptions.fencings());
+        put(prefix + "_elections" + suffix, disruptions.elections());
+        put(prefix + "_controller_elections" + suffix, disruptions.controllerElections());
+        if (!disruptions.isComplete())
+            put(prefix + "_counts_incomplete" + suffix, 1);
     }
 
     /** Adds {@code KEY_median_ms} and {@code KEY_max_ms}. */

@@ -1,5 +1,6 @@
 package io.tidemark.testing.cluster;
 
+import io.tidemark.testing.cluster.liveness.MetadataLogFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -78,18 +79,21 @@ public final class KafkaCluster implements ServerCluster {
 
     private void format(int id, int controllerPort, String voters, String settings) throws Exception {
         Files.createDirectories(home.resolve("kafka-" + id));
+        String clientListener = "PLAINTEXT://" + hosts.address(id) + ":" + clientPorts.get(id - 1);
+        // These lines may replace earlier ones of the file.
+        String listeners = hosts.listenerSettings(id, clientListener,
+                "CONTROLLER://" + hosts.address(id) + ":" + controllerPort);
         Files.writeString(properties(id), """
                 process.roles=broker,controller
                 node.id=%1$d
-                listeners=PLAINTEXT://%7$s:%2$d,CONTROLLER://%7$s:%3$d
-                advertised.listeners=PLAINTEXT://%7$s:%2$d
+                advertised.listeners=%2$s
                 controller.listener.names=CONTROLLER
                 listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
+                %3$s
                 controller.quorum.voters=%4$s
                 log.dirs=%5$s
                 %6$s
-                """.formatted(id, clientPorts.get(id - 1), controllerPort, voters,
-                logDirectory(id), settings, hosts.address(id)));
+                """.formatted(id, clientListener, listeners, voters, logDirectory(id), settings));
         List<String> command = java("kafka.tools.StorageTool", "format", "--cluster-id", CLUSTER_ID,
                 "--config",
                 properties(id).toString());
@@ -183,8 +187,12 @@ public final class KafkaCluster implements ServerCluster {
     }
 
     @Override
+    public MetadataLogFormat metadataFormat() {
+        return MetadataLogFormat.KAFKA;
+    }
+
+    @Override
     public void close() {
-        running.values().forEach(ServerProcess::close);
-        running.clear();
+        ClosingClusters.close(this, running.values());
     }
 }

@@ -1,5 +1,8 @@
 package io.tidemark.testing.cluster;
 
+import io.tidemark.testing.cluster.liveness.Disruptions;
+import io.tidemark.testing.cluster.liveness.MetadataLogFormat;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,6 +35,14 @@ public interface ServerCluster extends AutoCloseable {
 
     /** Starts all nodes in parallel, and waits until each serves. */
     void startAll() throws Exception;
+
+    /** The format of the controllers' logs. */
+    MetadataLogFormat metadataFormat();
+
+    /** Counts the ISR exits, fencings and elections since the first start. The logs must be on this machine. */
+    default Disruptions disruptions() throws IOException {
+        return metadataFormat().count(nodes().stream().map(this::logDirectory).toList());
+    }
 
     /** Kills all running nodes. The caller deletes the directories. */
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.testing.cluster;
 
+import io.tidemark.testing.cluster.liveness.MetadataLogFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -136,12 +137,17 @@ public final class TidemarkCluster implements ServerCluster {
 
     /** The directory of a node's metadata log. */
     public Path metadataLog(int node) {
-        return logDirectory(node).resolve("__cluster_metadata-0");
+        return logDirectory(node).resolve(MetadataLogFormat.DIRECTORY);
     }
 
     @Override
     public Path logDirectory(int node) {
         return data.apply(node);
+    }
+
+    /** The {@code bin/tidemark} that starts the nodes. */
+    public Path launcher() {
+        return launcher;
     }
 
     public int controllerPort(int node) {
@@ -226,8 +232,12 @@ public final class TidemarkCluster implements ServerCluster {
     }
 
     @Override
+    public MetadataLogFormat metadataFormat() {
+        return MetadataLogFormat.TIDEMARK;
+    }
+
+    @Override
     public void close() {
-        running.values().forEach(ServerProcess::close);
-        running.clear();
+        ClosingClusters.close(this, running.values());
     }
 }

@@ -38,7 +38,7 @@ public final class LongListsPart implements Part {
         List<Integer> ports = FreePorts.take(NODES);
         try (TidemarkCluster cluster = TidemarkCluster.create(directory,
                 node -> directory.resolve("data-" + node), Clusters.launcher(), NODES,
-                node -> TidemarkCluster.PATIENT + "http.listener=http://127.0.0.1:" + ports.get(node - 1)
+                node -> "http.listener=http://127.0.0.1:" + ports.get(node - 1)
                         + "\n")) {
             cluster.startAll();
             fill(cluster.bootstrapServers());

@@ -3,7 +3,6 @@ package io.tidemark.testing.bench.load;
 import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
-import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -46,9 +45,8 @@ public final class LoadTopic implements AutoCloseable {
             replica.socket.receive.buffer.bytes=-1
             """;
 
-    /** Settings for nodes that a load saturates: the generator fails if one is fenced and its partitions move. */
-    public static final String NODE_SETTINGS = QUICK_DELETION + SYSTEM_SOCKET_BUFFERS
-            + TidemarkCluster.PATIENT;
+    /** Settings for nodes that a load saturates. All timeouts keep their defaults. */
+    public static final String NODE_SETTINGS = QUICK_DELETION + SYSTEM_SOCKET_BUFFERS;
 
     private static final int MAX_ATTEMPTS = 600;
     private static final int RETRY_MS = 50;

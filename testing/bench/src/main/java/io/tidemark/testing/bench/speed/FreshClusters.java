@@ -34,8 +34,7 @@ final class FreshClusters {
         try (cluster) {
             cluster.startAll();
             result = measurement.of(cluster);
-            for (int node : cluster.nodes())
-                cluster.process(node).kill();
+            Clusters.closeAndAwait(cluster);
         }
         DirectoryTree.delete(directory);
         return result;

@@ -5,14 +5,12 @@ import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.ProcessCost;
 import io.tidemark.testing.bench.Stopwatch;
 import io.tidemark.testing.bench.host.NodeHeap;
-import io.tidemark.testing.cluster.NodeHosts;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.RawKafkaClient;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Runs a load on a new node with default settings, kills the node, and verifies its state after the restart.
@@ -42,27 +40,12 @@ final class LoadRun {
         String settings = load.settings();
         try (TidemarkCluster cluster = TidemarkCluster.create(home, _ -> home.resolve("data"),
                 Clusters.launcher(), 1, _ -> settings,
-                heap.isEmpty() ? NodeHosts.LOOPBACK : withHeap(heap))) {
+                NodeHeap.limitedTo(heap))) {
             cluster.startAll();
             LoadRun run = new LoadRun(name, cluster, figures);
             run.fill(load);
             run.restart(load);
         }
-    }
-
-    private static NodeHosts withHeap(String heap) {
-        return new NodeHosts() {
-            @Override
-            public String address(int node) {
-                return LOOPBACK.address(node);
-            }
-
-            @Override
-            public List<String> inside(int node, List<String> command) {
-                return Stream.concat(Stream.of("env", "TIDEMARK_OPTS=-Xmx" + heap), command.stream())
-                        .toList();
-            }
-        };
     }
 
     private void fill(StateLoad load) throws Exception {

@@ -15,11 +15,13 @@ import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.machine.NodeSupervisor;
 import io.tidemark.testing.faults.machine.NodeSupervisor.UnexpectedEnd;
 import io.tidemark.testing.faults.registry.RegistryWorkload;
+import io.tidemark.testing.faults.saturation.SaturatingLoad;
 import io.tidemark.testing.faults.steady.UsageWatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultRun implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofMinutes(4);
+    /** The longest check of liveness before the faults of a run. */
+    private static final Duration LIVENESS = Duration.ofMinutes(1);
     /**
      * Segments close soon, so that there are some to damage. Only the clients' own requests create topics: a broker
      * that was cut off would create a deleted one again, for a producer that has asked it before.
@@ -107,6 +111,7 @@ final class FaultRun implements AutoCloseable {
         String settings = SETTINGS + WORKLOAD_SETTINGS
                 + (options.hasRegistry() || options.isCombined() ? Machines.HTTP_SETTINGS : "")
                 + (options.isSteady() ? UsageWatch.SETTINGS : "")
+                + (options.isSaturated() ? SaturatingLoad.SETTINGS : "")
                 + (needsFlush ? "log.flush.interval.messages=1\n" : "");
         RunDirectory directory = RunDirectory.create(parent);
         RunLog log = new RunLog(directory);
@@ -173,6 +178,21 @@ final class FaultRun implements AutoCloseable {
             coverage.put("Faults not injected", String.join(", ", omitted));
     }
 
+    /** Adds a saturating load: first without faults, to check liveness, and then with the rounds of faults. */
+    void saturate() throws Exception {
+        try (SaturatingLoad load = new SaturatingLoad(machines, directory.path(), coverage::put)) {
+            log.event("the saturating load begins, without faults");
+            findings.addAll(load.checkLiveness(options.isLivenessOnly() ? options.duration()
+                    : Collections.min(List.of(options.duration(), LIVENESS))));
+            log.event("the check of liveness has ended");
+            if (options.isLivenessOnly())
+                return;
+            load.start();
+            injectRounds();
+            findings.addAll(load.stop());
+        }
+    }
+
     /** Leaves the cluster without faults, and checks that its use of resources levels off. */
     void watchUsage() throws Exception {
         UsageWatch watch = new UsageWatch(machines);
@@ -200,7 +220,7 @@ final class FaultRun implements AutoCloseable {
             findings.add(
                     "node %d ended by itself, with exit code %d".formatted(each.node(), each.exitCode()));
         close();
-        RunVerdict verdict = RunVerdict.of(directory, coverage, findings);
+        RunVerdict verdict = RunVerdict.of(options, directory, coverage, findings);
         verdict.write(directory);
         return new RunResult(options, directory, verdict);
     }

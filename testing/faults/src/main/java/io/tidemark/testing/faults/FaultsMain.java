@@ -35,6 +35,7 @@ final class FaultsMain implements Callable<Integer> {
     private static final int MAX_MINUTES = 24 * 60;
     private static final int MAX_SHARDS = 64;
     private static final int NO_VERDICT = 2;
+    private static final String NO_FAULTS = "none";
 
     @Spec
     private CommandSpec spec;
@@ -48,11 +49,14 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--shards", paramLabel = "N", description = "The shards of each node; by default the seed gives each node 1 or 4.")
     private @Nullable Integer shards;
 
-    @Option(names = "--faults", split = ",", paramLabel = "NAME", description = "The kinds of faults; by default all but power and upgrade that the machines support.")
+    @Option(names = "--faults", split = ",", paramLabel = "NAME", description = "The kinds of faults; by default all but power and upgrade that the machines support. With --load saturating also: none.")
     private List<String> faults = List.of();
 
     @Option(names = "--workload", split = ",", paramLabel = "NAME", description = "Of plain, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default.")
     private List<String> workloads = List.of();
+
+    @Option(names = "--load", paramLabel = "usual|saturating", defaultValue = "usual", description = "saturating adds librdkafka writers that do not wait for answers. They first run for up to a minute without faults, in which no replica may leave an ISR, no broker be fenced, no leader change and no record be stored twice.")
+    private String load;
 
     @Option(names = "--registry", description = "Also registers, deletes and reads schemas on all nodes at once.")
     private boolean hasRegistry;
@@ -128,6 +132,7 @@ final class FaultsMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        validateLoad();
         validate();
         long chosenSeed = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
         List<NodeSoftware> contenders = new ArrayList<>(List.of(new NodeSoftware(Product.TIDEMARK,
@@ -138,7 +143,7 @@ final class FaultsMain implements Callable<Integer> {
         for (NodeSoftware each : contenders)
             results.add(
                     run(new RunOptions(each, platform(), nodes, Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), hasRegistry, chosenSeed, shards, Map.of())));
+                            kinds(), workloads(), hasRegistry, isSaturated(), chosenSeed, shards, Map.of())));
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
     }
@@ -167,6 +172,17 @@ final class FaultsMain implements Callable<Integer> {
                 "--upgrade-from names no distribution: " + upgradeFrom + " has no bin/tidemark");
     }
 
+    private void validateLoad() {
+        require(isSaturated() || load.equals("usual"), "--load is usual or saturating");
+        require(!isSaturated() || !isCombined, "--load saturating excludes --combined, since its writers do not log in");
+        require(!faults.contains(NO_FAULTS) || (isSaturated() && faults.size() == 1 && upgradeFrom == null),
+                "--faults none needs --load saturating, and excludes other faults and --upgrade-from");
+    }
+
+    private boolean isSaturated() {
+        return load.equals("saturating");
+    }
+
     private void require(boolean condition, String message) {
         if (!condition)
             throw new ParameterException(spec.commandLine(), message);
@@ -189,12 +205,14 @@ final class FaultsMain implements Callable<Integer> {
             if (!faults.isEmpty() && !options.missing().isEmpty())
                 throw new IOException(String.join("; ", options.missing().values()));
             options.leftOut().forEach(each -> System.err.println("Left out: " + each));
-            require(isSteady || options.faults().stream().anyMatch(options::isPossible),
+            require(options.faults().isEmpty() || options.faults().stream().anyMatch(options::isPossible),
                     "These nodes can have none of the faults");
             System.err.println("Repeat it with: " + options.command());
             run.start();
             if (isSteady)
                 run.watchUsage();
+            else if (isSaturated())
+                run.saturate();
             else
                 run.injectRounds();
             return print(run.finish());
@@ -211,7 +229,7 @@ final class FaultsMain implements Callable<Integer> {
     }
 
     private List<FaultKind> kinds() {
-        if (isSteady)
+        if (isSteady || faults.contains(NO_FAULTS))
             return List.of();
         List<FaultKind> kinds = new ArrayList<>(
                 faults.isEmpty() ? RunOptions.usualFaults() : faults.stream().map(this::kind).toList());

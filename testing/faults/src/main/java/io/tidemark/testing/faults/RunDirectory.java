@@ -26,6 +26,7 @@ import java.util.Locale;
  * clients.txt       the output of the clients' processes
  * registry.txt      the calls of the schema registry, if the run has any
  * usage.tsv         the samples of a steady run
+ * flood.err         the errors of the writers of a saturating load
  * nodes/            the nodes' configuration and output
  * replicas/         copies of the replicas that differ
  * verdict.json      figures and findings

@@ -26,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param faults the kinds that are planned; those that are not {@link #isPossible} are left out of the rounds
  * @param workloads the workloads, each of which gets a process
  * @param hasRegistry whether clients also use the schema registry
+ * @param isSaturated whether writers that do not wait for answers run beside the workloads
  * @param shards the shards of each node; null to let the seed choose
  * @param missing what the machines lack, each with the reason; known once they exist
  */
 record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, boolean hasRegistry, long seed, @Nullable Integer shards,
+        List<FaultWorkload> workloads, boolean hasRegistry, boolean isSaturated, long seed, @Nullable Integer shards,
         Map<Equipment, String> missing) {
     private static final int SEVERAL_SHARDS = 4;
 
@@ -55,7 +56,7 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, nodes, duration, faults, workloads, hasRegistry, seed,
+        return new RunOptions(software, platform, nodes, duration, faults, workloads, hasRegistry, isSaturated, seed,
                 shards, lacking);
     }
 
@@ -118,6 +119,7 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
                 + platform.option()
                 + (isCombined() ? " --combined" : "")
                 + (hasRegistry ? " --registry" : "")
+                + (isSaturated ? " --load saturating" : "")
                 + (shards == null ? "" : " --shards " + shards)
                 + (product() == Product.KAFKA ? " --against kafka" : "")
                 + (software.upgradeFrom() == null ? "" : " --upgrade-from " + software.upgradeFrom())
@@ -126,10 +128,17 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
 
     /** A run without a duration has no faults either, but gets them from a test. */
     boolean isSteady() {
-        return faults.isEmpty() && !duration.isZero();
+        return faults.isEmpty() && !duration.isZero() && !isSaturated;
+    }
+
+    /** Whether the whole run is a check of liveness under a saturating load. */
+    boolean isLivenessOnly() {
+        return isSaturated && faults.isEmpty();
     }
 
     private String faultsOption() {
+        if (isLivenessOnly())
+            return " --faults none";
         if (faults.isEmpty())
             return isSteady() ? " --steady" : "";
         boolean isUsual = faults.stream().filter(each -> each != FaultKind.UPGRADE).toList()

@@ -10,6 +10,7 @@ import io.tidemark.cli.verify.history.HistoryReader;
 import io.tidemark.testing.faults.result.WorkloadTotals;
 import io.tidemark.testing.faults.result.WritePauses;
 import io.tidemark.testing.faults.result.WritePauses.WritePause;
+import io.tidemark.testing.faults.saturation.SaturationRules;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ record RunVerdict(CheckResult history, List<WritePause> pauses, Map<String, Stri
         findings = List.copyOf(findings);
     }
 
-    static RunVerdict of(RunDirectory directory, Map<String, String> coverage, List<String> findings)
+    static RunVerdict of(RunOptions options, RunDirectory directory, Map<String, String> coverage, List<String> findings)
             throws CommandException {
         WritePauses pauses = new WritePauses();
         HistoryReader.read(directory.history(), pauses);
@@ -43,6 +44,8 @@ record RunVerdict(CheckResult history, List<WritePause> pauses, Map<String, Stri
         figures.putAll(coverage);
         CheckResult history = HistoryChecker.check(directory.history());
         List<String> all = new ArrayList<>(findings);
+        if (options.isLivenessOnly())
+            all.addAll(SaturationRules.ofFaultlessHistory(history));
         if (history.confirmed() == 0)
             all.add("the cluster has confirmed no record");
         return new RunVerdict(history, pauses.pauses(), figures, all);

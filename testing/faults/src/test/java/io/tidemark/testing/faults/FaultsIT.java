@@ -37,7 +37,7 @@ class FaultsIT {
         long seed = Long.getLong("seed", System.nanoTime());
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(), NODES,
                 DURATION,
-                RunOptions.usualFaults(), workloads(seed), true, seed, Integer.getInteger("shards"),
+                RunOptions.usualFaults(), workloads(seed), true, false, seed, Integer.getInteger("shards"),
                 Map.of());
 
         try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {

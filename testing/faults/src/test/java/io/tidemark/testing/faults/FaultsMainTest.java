@@ -15,6 +15,12 @@ class FaultsMainTest {
     private final CommandLine command = FaultsMain.commandLine().setErr(new PrintWriter(err, true));
 
     @Test
+    void aRunWithoutFaultsNeedsASaturatingLoad() {
+        assertThat(command.execute("--faults", "none")).isEqualTo(2);
+        assertThat(err.toString()).contains("--faults none needs --load saturating");
+    }
+
+    @Test
     void aMisspeltFaultGetsOneLineWithTheKnownOnes() {
         assertThat(command.execute("--containers", "--faults", "kil")).isEqualTo(2);
 

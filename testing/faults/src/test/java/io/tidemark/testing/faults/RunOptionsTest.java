@@ -16,8 +16,17 @@ import org.junit.jupiter.api.Test;
 class RunOptionsTest {
     private final RunOptions withoutClocks = new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3,
             Duration.ofMinutes(1),
-            RunOptions.usualFaults(), List.of(FaultWorkload.TIERED), false, 7, null,
+            RunOptions.usualFaults(), List.of(FaultWorkload.TIERED), false, false, 7, null,
             Map.of(Equipment.CLOCKS, "needs faketime"));
+
+    @Test
+    void aCheckOfLivenessDoesNotGetTheLongTimeoutsOfASteadyRun() {
+        RunOptions options = new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, 3, Duration.ofMinutes(1),
+                List.of(), List.of(FaultWorkload.PLAIN), false, true, 7, null, Map.of());
+
+        assertThat(options.isSteady()).isFalse();
+        assertThat(options.command()).contains(" --faults none", " --load saturating");
+    }
 
     @Test
     void aMachineWithoutFaketimeLeavesOutTheFaultsOfClocksAndSaysSo() {
@@ -48,12 +57,12 @@ class RunOptionsTest {
 
     private static RunOptions withShards(long seed, @Nullable Integer shards) {
         return new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3, Duration.ofMinutes(1), List.of(),
-                List.of(), false, seed, shards, Map.of());
+                List.of(), false, false, seed, shards, Map.of());
     }
 
     private static List<String> leftOutOn(Platform platform) {
         return new RunOptions(NodeSoftware.BUILT, platform, 3, Duration.ofMinutes(1),
                 List.of(FaultKind.values()),
-                List.of(FaultWorkload.values()), false, 7, null, Map.of()).leftOut();
+                List.of(FaultWorkload.values()), false, false, 7, null, Map.of()).leftOut();
     }
 }

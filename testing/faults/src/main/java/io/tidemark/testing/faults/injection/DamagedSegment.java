@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults.injection;
 
+import io.tidemark.testing.faults.machine.FaultTopics;
 import io.tidemark.testing.faults.machine.Machines;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,10 +73,10 @@ record DamagedSegment(Damage damage, int node, long seed) implements ClusterFaul
                     random.nextInt(Integer.MAX_VALUE));
     }
 
-    /** Returns all closed segments of the topics that clients write to. */
+    /** Returns all closed segments of the topics that the workloads write to; a saturating load deletes its own. */
     private List<Path> closedSegments(Machines machines) throws IOException {
         List<Path> segments = machines.shell(node, LIST, machines.logDirectory(node)).lines().map(Path::of)
-                .sorted().toList();
+                .filter(each -> !each.toString().contains("/" + FaultTopics.SATURATED + "-")).sorted().toList();
         List<Path> closed = new ArrayList<>();
         for (int i = 0; i + 1 < segments.size(); i++) {
             if (Objects.equals(segments.get(i).getParent(), segments.get(i + 1).getParent()))

@@ -18,6 +18,8 @@ public final class FaultTopics {
     public static final String COMBINED = "faults-combined";
     /** The same at the peer. The cluster under faults has its copy, which is not tiered while it is read-only. */
     public static final String MIRRORED = "faults-mirrored";
+    /** The topic of a saturating load, which no workload uses. */
+    public static final String SATURATED = "faults-saturated";
 
     private static final String SECOND = "faults-b";
     private static final int REPLICAS = 3;

@@ -1,8 +1,11 @@
 package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.ChosenServers;
+import io.tidemark.testing.cluster.DirectoryTree;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.ServerProcess;
+import io.tidemark.testing.cluster.liveness.Disruptions;
+import io.tidemark.testing.cluster.liveness.MetadataLogFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,6 +117,25 @@ public final class Machines implements AutoCloseable {
     /** The latest process of a node. */
     public ServerProcess process(int node) {
         return cluster.process(node);
+    }
+
+    /** Counts the ISR exits, fencings and elections so far, in copies of the nodes' metadata logs. */
+    public Disruptions disruptions() throws IOException {
+        List<Path> copies = cluster.nodes().stream().map(node -> output(node).resolveSibling("metadata-copy")).toList();
+        try {
+            for (int node : cluster.nodes())
+                hosts.download(node, logDirectory(node).resolve(MetadataLogFormat.DIRECTORY),
+                        copies.get(node - 1).resolve(MetadataLogFormat.DIRECTORY));
+            return cluster.metadataFormat().count(copies);
+        } finally {
+            for (Path each : copies)
+                DirectoryTree.delete(each);
+        }
+    }
+
+    /** Whether the nodes have {@link #disks}. */
+    public boolean hasDisks() {
+        return equipment.disks().isPresent();
     }
 
     /** The disks of the nodes, in a run that was given {@link Equipment#DISKS}. */

@@ -3,6 +3,7 @@ package io.tidemark.testing.bench;
 import io.tidemark.testing.bench.against.BuildComparison;
 import io.tidemark.testing.bench.against.EarlierBuilds;
 import io.tidemark.testing.bench.against.HotPath;
+import io.tidemark.testing.bench.load.DisruptionTotals;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.DirectoryTree;
 import java.nio.file.Files;

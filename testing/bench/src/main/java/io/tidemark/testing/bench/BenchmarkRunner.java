@@ -1,5 +1,6 @@
 package io.tidemark.testing.bench;
 
+import io.tidemark.testing.bench.load.DisruptionTotals;
 import io.tidemark.testing.cluster.DirectoryTree;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -4,6 +4,7 @@ import static io.tidemark.testing.bench.Targets.atLeast;
 import static io.tidemark.testing.bench.Targets.atMost;
 
 import io.tidemark.testing.bench.balance.JoiningBrokerPart;
+import io.tidemark.testing.bench.partitions.FiveThousandPart;
 import io.tidemark.testing.bench.partitions.ManyInOneTopicPart;
 import io.tidemark.testing.bench.partitions.ThirtyThousandPart;
 import io.tidemark.testing.bench.scrape.ScrapePart;

@@ -12,7 +12,8 @@ import java.util.Map;
  * -Dtidemark.home=DIR} measures another distribution.
  */
 final class OverloadBench {
-    private static final List<String> ZERO = List.of("failures", "unacknowledged", "duplicates", "lost", "foreign",
+    private static final List<String> ZERO = List.of("failures", "unacknowledged", "duplicates", "lost",
+            "foreign",
             "isr_exits", "fencings", "elections", "controller_elections");
 
     private OverloadBench() {}

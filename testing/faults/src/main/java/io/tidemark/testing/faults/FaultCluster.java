@@ -43,7 +43,8 @@ public final class FaultCluster implements AutoCloseable {
     public static FaultCluster start(List<FaultWorkload> workloads, Equipment... equipment) throws Exception {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, assumePlatform(), NODES, Duration.ZERO,
                 List.of(),
-                workloads, false, false, Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"),
+                workloads, false, false, Long.getLong("seed", System.nanoTime()),
+                Integer.getInteger("shards"),
                 Map.of());
         FaultRun run = FaultRun.create(options, Set.of(equipment), RUNS);
         try {

@@ -174,7 +174,8 @@ final class FaultsMain implements Callable<Integer> {
 
     private void validateLoad() {
         require(isSaturated() || load.equals("usual"), "--load is usual or saturating");
-        require(!isSaturated() || !isCombined, "--load saturating excludes --combined, since its writers do not log in");
+        require(!isSaturated() || !isCombined,
+                "--load saturating excludes --combined, since its writers do not log in");
         require(!faults.contains(NO_FAULTS) || (isSaturated() && faults.size() == 1 && upgradeFrom == null),
                 "--faults none needs --load saturating, and excludes other faults and --upgrade-from");
     }

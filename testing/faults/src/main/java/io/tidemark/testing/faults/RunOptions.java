@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, boolean hasRegistry, boolean isSaturated, long seed, @Nullable Integer shards,
+        List<FaultWorkload> workloads, boolean hasRegistry, boolean isSaturated, long seed,
+        @Nullable Integer shards,
         Map<Equipment, String> missing) {
     private static final int SEVERAL_SHARDS = 4;
 
@@ -56,7 +57,8 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, nodes, duration, faults, workloads, hasRegistry, isSaturated, seed,
+        return new RunOptions(software, platform, nodes, duration, faults, workloads, hasRegistry,
+                isSaturated, seed,
                 shards, lacking);
     }
 

@@ -34,7 +34,8 @@ record RunVerdict(CheckResult history, List<WritePause> pauses, Map<String, Stri
         findings = List.copyOf(findings);
     }
 
-    static RunVerdict of(RunOptions options, RunDirectory directory, Map<String, String> coverage, List<String> findings)
+    static RunVerdict of(RunOptions options, RunDirectory directory, Map<String, String> coverage,
+            List<String> findings)
             throws CommandException {
         WritePauses pauses = new WritePauses();
         HistoryReader.read(directory.history(), pauses);

@@ -33,13 +33,15 @@ final class DelayingProxy implements AutoCloseable {
     private final InetSocketAddress target;
     private final long delayNanos;
     private final Deque<ByteBuffer> spare = new ConcurrentLinkedDeque<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
+    private final ExecutorService threads = Executors
+            .newCachedThreadPool(Thread.ofPlatform().daemon().factory());
 
     /** @param delay the delay of each direction */
     DelayingProxy(int port, int targetPort, Duration delay) throws IOException {
         target = new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort);
         delayNanos = delay.toNanos();
-        listener = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        listener = ServerSocketChannel.open()
+                .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         threads.execute(this::accept);
     }
 

@@ -27,7 +27,8 @@ record FloodTopic(ServerCluster cluster, Admin admin, String name, int partition
     /** Creates the topic, and waits until all leaders serve it and all replicas have a directory. */
     void create() throws Exception {
         CreatedTopics.create(cluster.bootstrapServers(), List.of(name), partitions, cluster.size());
-        await("was not created", () -> cluster.nodes().stream().flatMap(this::directories).allMatch(File::exists));
+        await("was not created",
+                () -> cluster.nodes().stream().flatMap(this::directories).allMatch(File::exists));
         awaitCommitted(0);
     }
 
@@ -52,7 +53,8 @@ record FloodTopic(ServerCluster cluster, Admin admin, String name, int partition
     double megabytesOnDisk() {
         return cluster.nodes().stream()
                 .mapToLong(node -> directories(node)
-                        .flatMap(each -> Stream.ofNullable(each.listFiles((_, file) -> file.endsWith(".log"))))
+                        .flatMap(
+                                each -> Stream.ofNullable(each.listFiles((_, file) -> file.endsWith(".log"))))
                         .flatMap(Arrays::stream).mapToLong(File::length).sum())
                 .max().orElseThrow() / 1e6;
     }

@@ -57,7 +57,8 @@ final class LightWriter implements AutoCloseable {
         if (sending.isDone())
             throw new IllegalStateException("The light writer has failed", sending.exceptionNow());
         long now = System.nanoTime();
-        long[] waits = samples.stream().filter(each -> each.dueNanos() >= fromNanos && each.dueNanos() <= toNanos)
+        long[] waits = samples.stream()
+                .filter(each -> each.dueNanos() >= fromNanos && each.dueNanos() <= toNanos)
                 .mapToLong(each -> each.acknowledgedNanos().getNow(now) - each.dueNanos()).toArray();
         return waits.length == 0 ? Double.NaN : Figures.percentileMs(waits, 99);
     }

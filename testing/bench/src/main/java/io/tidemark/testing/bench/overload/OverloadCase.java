@@ -78,7 +78,8 @@ public record OverloadCase(String name, FloodClient client, int writers, int par
         new OverloadFigures(this, "", figures).putRatiosToKafka();
     }
 
-    private void run(ServerCluster cluster, Command program, Path home, OverloadFigures figures) throws Exception {
+    private void run(ServerCluster cluster, Command program, Path home, OverloadFigures figures)
+            throws Exception {
         try (cluster; FloodProcess process = new FloodProcess(program, cluster.bootstrapServers(), home)) {
             cluster.startAll();
             Clusters.awaitAllServe(cluster);

@@ -31,12 +31,14 @@ record OverloadFigures(OverloadCase subject, String suffix, Figures figures) {
     void putFailures(List<String> failures) {
         put("failures", failures.size());
         if (!failures.isEmpty())
-            figures.put(subject.key("failed") + suffix, String.join("; ", failures).replaceAll("\\p{Cntrl}+", " "));
+            figures.put(subject.key("failed") + suffix,
+                    String.join("; ", failures).replaceAll("\\p{Cntrl}+", " "));
     }
 
     void putRatiosToKafka() {
         for (String each : List.of("mb_per_s", "best_mb_per_s", "light_p99_ms"))
-            put(each + "_ratio", figures.number(subject.key(each)) / figures.number(subject.key(each) + "_kafka"));
+            put(each + "_ratio",
+                    figures.number(subject.key(each)) / figures.number(subject.key(each) + "_kafka"));
     }
 
     void log(String progress) {

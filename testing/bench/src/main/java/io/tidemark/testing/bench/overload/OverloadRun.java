@@ -130,7 +130,8 @@ final class OverloadRun implements AutoCloseable {
         Step step = new Step(flood, written, System.nanoTime(), FloodAudit.read(cluster.bootstrapServers(),
                 flood, subject.partitions(), written.ledger(), PATIENCE));
         counts = counts.plus(step.counts());
-        figures.log(String.format(Locale.ROOT, "%s: %.1f MB/s for %.1f s; %s", name, step.mbPerS(), step.seconds(),
+        figures.log(String.format(Locale.ROOT, "%s: %.1f MB/s for %.1f s; %s", name, step.mbPerS(),
+                step.seconds(),
                 step.counts()));
         topic.delete();
         return step;

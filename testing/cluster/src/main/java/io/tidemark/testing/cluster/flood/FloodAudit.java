@@ -45,7 +45,8 @@ public final class FloodAudit {
         try (KafkaConsumer<ByteBuffer, ByteBuffer> consumer = new KafkaConsumer<>(settings,
                 new ByteBufferDeserializer(), new ByteBufferDeserializer())) {
             consumer.assign(
-                    IntStream.range(0, partitions).mapToObj(each -> new TopicPartition(flood.topic(), each)).toList());
+                    IntStream.range(0, partitions).mapToObj(each -> new TopicPartition(flood.topic(), each))
+                            .toList());
             audit.readAll(consumer, patience);
         }
         return audit.counts();
@@ -61,7 +62,8 @@ public final class FloodAudit {
                 while (consumer.position(end.getKey(), patience) < end.getValue()) {
                     if (System.nanoTime() > deadline)
                         throw new TimeoutException(
-                                end.getKey() + " was not read to its end within " + patience.toSeconds() + " s");
+                                end.getKey() + " was not read to its end within " + patience.toSeconds()
+                                        + " s");
                     consumer.poll(POLL).forEach(each -> add(each.key(), each.serializedValueSize()));
                 }
             }

@@ -47,8 +47,7 @@ public enum FloodClient {
     private static Command java() {
         return Command.in(Path.of("").toAbsolutePath(),
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms1g", "-Xmx4g",
-                "-XX:+UseParallelGC", "-DTIDEMARK_KAFKA_LOG_LEVEL=ERROR",
-                "-Dlogback.configurationFile=" + ROOT.resolve("deploy/app/src/main/dist/config/logback.xml"), "-cp",
+                "-XX:+UseParallelGC", "-cp",
                 System.getProperty("java.class.path"), JavaFloodMain.class.getName());
     }
 }

@@ -11,7 +11,8 @@ import java.util.Locale;
  * @param lost acknowledged, and not in the topic
  * @param foreign in the topic, and never sent in that form
  */
-public record FloodCounts(long sent, long acknowledged, long stored, long duplicates, long lost, long foreign) {
+public record FloodCounts(long sent, long acknowledged, long stored, long duplicates, long lost,
+        long foreign) {
     public static final FloodCounts NONE = new FloodCounts(0, 0, 0, 0, 0, 0);
 
     public FloodCounts plus(FloodCounts other) {
@@ -30,7 +31,8 @@ public record FloodCounts(long sent, long acknowledged, long stored, long duplic
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%,d records sent, %,d acknowledged, %,d stored, %,d duplicates, %,d lost",
+        return String.format(Locale.ROOT,
+                "%,d records sent, %,d acknowledged, %,d stored, %,d duplicates, %,d lost",
                 sent, acknowledged, stored, duplicates, lost);
     }
 }

@@ -47,7 +47,8 @@ public final class FloodProcess implements AutoCloseable {
      * @param sentNanos when the library had taken the last record
      * @param peakWaiting the most records without an answer in any sample
      */
-    public record Written(FloodLedger ledger, Ending ending, long startNanos, long sentNanos, int peakWaiting) {}
+    public record Written(FloodLedger ledger, Ending ending, long startNanos, long sentNanos,
+            int peakWaiting) {}
 
     private final Command program;
     private final Path ledger;
@@ -71,7 +72,8 @@ public final class FloodProcess implements AutoCloseable {
      * @param patience how long answers may take after the flood's duration
      * @throws IOException if the program has failed
      */
-    public Written write(Flood flood, Duration patience, DiskLimit disk) throws IOException, InterruptedException {
+    public Written write(Flood flood, Duration patience, DiskLimit disk)
+            throws IOException, InterruptedException {
         Process running = begin(flood);
         Ending ending = await(running, STARTED, System.nanoTime() + CONNECTS_WITHIN.toNanos(), disk);
         long startNanos = System.nanoTime();

@@ -45,13 +45,15 @@ final class JavaFloodMain {
     private void run(String bootstrapServers) throws Exception {
         Map<String, Object> settings = Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
         List<KafkaProducer<byte[], byte[]>> producers = Stream
-                .generate(() -> new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()))
+                .generate(() -> new KafkaProducer<>(settings, new ByteArraySerializer(),
+                        new ByteArraySerializer()))
                 .limit(flood.writers()).toList();
         producers.forEach(each -> each.partitionsFor(flood.topic()));
         System.out.println(FloodProcess.STARTED);
         long end = System.nanoTime() + flood.duration().toNanos();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            for (Future<?> each : producers.stream().map(producer -> threads.submit(() -> write(producer, end))).toList())
+            for (Future<?> each : producers.stream()
+                    .map(producer -> threads.submit(() -> write(producer, end))).toList())
                 each.get();
         }
         System.out.println(FloodProcess.SENT);

@@ -30,7 +30,8 @@ public final class ClientInstallations {
 
     public DebianPackages debian(String name, List<String> packages)
             throws IOException, InterruptedException, NotInstalled {
-        return new DebianPackages(once(name, target -> DebianPackages.install(target, packages)).resolve("root"));
+        return new DebianPackages(
+                once(name, target -> DebianPackages.install(target, packages)).resolve("root"));
     }
 
     /** Returns the folder with a copy of the programs in {@code sources}, and the packages of their lock file. */

@@ -85,7 +85,8 @@ final class KafkaChanges implements Consumer<Record> {
     private static Map<Integer, ByteBufferAccessor> tags(ByteBufferAccessor in) {
         Map<Integer, ByteBufferAccessor> tags = new HashMap<>();
         for (int left = in.readUnsignedVarint(); left > 0; left--)
-            tags.put(in.readUnsignedVarint(), new ByteBufferAccessor(in.readByteBuffer(in.readUnsignedVarint())));
+            tags.put(in.readUnsignedVarint(),
+                    new ByteBufferAccessor(in.readByteBuffer(in.readUnsignedVarint())));
         return tags;
     }
 }

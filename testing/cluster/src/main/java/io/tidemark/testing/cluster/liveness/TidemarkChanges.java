@@ -51,6 +51,7 @@ final class TidemarkChanges implements Consumer<Record> {
                 || record.getEmptiedList().contains(PartitionChanged.ISR_FIELD_NUMBER);
         tally.changed(new DisruptionTally.Key(UuidValues.toUuid(record.getTopicId()), record.getPartition()),
                 new DisruptionTally.Fields(record.getReplicasCount() > 0 ? record.getReplicasList() : null,
-                        setsIsr ? record.getIsrList() : null, record.hasLeader() ? record.getLeader() : null));
+                        setsIsr ? record.getIsrList() : null,
+                        record.hasLeader() ? record.getLeader() : null));
     }
 }

@@ -76,7 +76,8 @@ record DamagedSegment(Damage damage, int node, long seed) implements ClusterFaul
     /** Returns all closed segments of the topics that the workloads write to; a saturating load deletes its own. */
     private List<Path> closedSegments(Machines machines) throws IOException {
         List<Path> segments = machines.shell(node, LIST, machines.logDirectory(node)).lines().map(Path::of)
-                .filter(each -> !each.toString().contains("/" + FaultTopics.SATURATED + "-")).sorted().toList();
+                .filter(each -> !each.toString().contains("/" + FaultTopics.SATURATED + "-")).sorted()
+                .toList();
         List<Path> closed = new ArrayList<>();
         for (int i = 0; i + 1 < segments.size(); i++) {
             if (Objects.equals(segments.get(i).getParent(), segments.get(i + 1).getParent()))

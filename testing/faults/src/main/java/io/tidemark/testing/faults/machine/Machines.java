@@ -121,7 +121,8 @@ public final class Machines implements AutoCloseable {
 
     /** Counts the ISR exits, fencings and elections so far, in copies of the nodes' metadata logs. */
     public Disruptions disruptions() throws IOException {
-        List<Path> copies = cluster.nodes().stream().map(node -> output(node).resolveSibling("metadata-copy")).toList();
+        List<Path> copies = cluster.nodes().stream().map(node -> output(node).resolveSibling("metadata-copy"))
+                .toList();
         try {
             for (int node : cluster.nodes())
                 hosts.download(node, logDirectory(node).resolve(MetadataLogFormat.DIRECTORY),

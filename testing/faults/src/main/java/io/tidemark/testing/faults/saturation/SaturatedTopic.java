@@ -42,7 +42,8 @@ final class SaturatedTopic {
     int nodesAbove(int megabytes) throws IOException {
         int count = 0;
         for (int node = 1; node <= machines.nodes(); node++) {
-            String size = machines.shell(node, MEBIBYTES, machines.logDirectory(node).resolve(PARTITION.toString()));
+            String size = machines.shell(node, MEBIBYTES,
+                    machines.logDirectory(node).resolve(PARTITION.toString()));
             if (Long.parseLong(size.strip()) << 20 > megabytes * 1_000_000L)
                 count++;
         }
@@ -55,7 +56,8 @@ final class SaturatedTopic {
      */
     long deleteRecords() throws ExecutionException, InterruptedException {
         try (Admin admin = machines.endpoint().admin()) {
-            long end = admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest())).partitionResult(PARTITION).get().offset();
+            long end = admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest())).partitionResult(PARTITION)
+                    .get().offset();
             admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(end))).all().get();
             return end;
         }
@@ -64,7 +66,8 @@ final class SaturatedTopic {
     /** A former leader that is cut off reports an old end, so missing records are sought again in a healthy cluster. */
     FloodCounts audit(Flood flood, FloodLedger ledger) throws InterruptedException {
         for (int read = 1;; read++) {
-            FloodCounts counts = FloodAudit.read(machines.endpoint().outsideServers(), flood, 1, ledger, READS_WITHIN);
+            FloodCounts counts = FloodAudit.read(machines.endpoint().outsideServers(), flood, 1, ledger,
+                    READS_WITHIN);
             if (counts.lost() == 0 || read == READS_OF_A_LOSS)
                 return counts;
             String problem = new ClusterHealth(machines).await(ClusterHealth.RECOVERS_WITHIN);

@@ -48,7 +48,8 @@ public final class SaturatingLoad implements AutoCloseable {
     private final FloodProcess writers;
     private final int floodMb;
     private final BiConsumer<String, String> coverage;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
+    private final ExecutorService thread = Executors
+            .newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     private volatile boolean hasFaults;
     private @Nullable Future<List<String>> background;
     private FloodCounts counts = FloodCounts.NONE;
@@ -66,7 +67,8 @@ public final class SaturatingLoad implements AutoCloseable {
         this.machines = machines;
         this.coverage = coverage;
         topic = new SaturatedTopic(machines);
-        writers = new FloodProcess(FloodClient.LIBRDKAFKA.program(), machines.endpoint().outsideServers(), directory);
+        writers = new FloodProcess(FloodClient.LIBRDKAFKA.program(), machines.endpoint().outsideServers(),
+                directory);
         floodMb = machines.hasDisks() ? SMALL_FLOOD_MB : FLOOD_MB;
     }
 
@@ -98,7 +100,8 @@ public final class SaturatingLoad implements AutoCloseable {
     }
 
     private String totals() {
-        return counts + (killedFloods == 0 ? "" : "; floods ended at the limit of time or disk: " + killedFloods);
+        return counts
+                + (killedFloods == 0 ? "" : "; floods ended at the limit of time or disk: " + killedFloods);
     }
 
     private List<String> sendWhile(BooleanSupplier goesOn) throws Exception {
@@ -120,7 +123,8 @@ public final class SaturatingLoad implements AutoCloseable {
             retrying(this::makeRoom);
         Flood flood = new Flood(FaultTopics.SATURATED, floods++, WRITERS, RECORD_BYTES,
                 floodMb * (1_000_000 / RECORD_BYTES), Flood.UNLIMITED, SENDING);
-        FloodProcess.Written written = writers.write(flood, ClusterHealth.RECOVERS_WITHIN, this::isAtDiskLimit);
+        FloodProcess.Written written = writers.write(flood, ClusterHealth.RECOVERS_WITHIN,
+                this::isAtDiskLimit);
         if (written.ending() != FloodProcess.Ending.FINISHED)
             killedFloods++;
         counts = counts.plus(retrying(() -> topic.audit(flood, written.ledger())));

@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults.saturation;
 
 import io.tidemark.cli.verify.check.CheckResult;
+import io.tidemark.cli.verify.check.Rule;
 import io.tidemark.testing.cluster.flood.FloodCounts;
 import io.tidemark.testing.cluster.liveness.Disruptions;
 import java.util.ArrayList;
@@ -17,7 +18,8 @@ public final class SaturationRules {
     static List<String> withFaults(FloodCounts counts) {
         List<String> findings = new ArrayList<>();
         add(findings, "acknowledged records of the saturating writers were lost", counts.lost());
-        add(findings, "the topic of the saturating writers has records that they never sent", counts.foreign());
+        add(findings, "the topic of the saturating writers has records that they never sent",
+                counts.foreign());
         return findings;
     }
 
@@ -28,7 +30,8 @@ public final class SaturationRules {
         add(findings, NO_FAULT + "leaders of partitions changed", disruptions.elections());
         add(findings, NO_FAULT + "the active controller changed", disruptions.controllerElections());
         add(findings, NO_FAULT + "records of the saturating writers were stored again", counts.duplicates());
-        add(findings, NO_FAULT + "records of the saturating writers were not acknowledged", counts.unacknowledged());
+        add(findings, NO_FAULT + "records of the saturating writers were not acknowledged",
+                counts.unacknowledged());
         if (counts.acknowledged() == 0)
             findings.add(NO_FAULT + "no record of the saturating writers was acknowledged and checked");
         if (!disruptions.isComplete())
@@ -40,7 +43,7 @@ public final class SaturationRules {
     public static List<String> ofFaultlessHistory(CheckResult history) {
         List<String> findings = new ArrayList<>();
         for (var each : history.findings()) {
-            if (each.rule().id().equals("duplicate"))
+            if (each.rule() == Rule.DUPLICATE)
                 add(findings, NO_FAULT + "records of the workloads were stored again", each.allowed());
         }
         return findings;

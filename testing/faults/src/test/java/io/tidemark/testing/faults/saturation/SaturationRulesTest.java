@@ -16,10 +16,12 @@ class SaturationRulesTest {
 
     @Test
     void eachKindOfDisruptionBreaksLiveness() {
-        assertThat(SaturationRules.withoutFaults(STORED_ONCE, new Disruptions(1, 2, 3, 4, true))).containsExactly(
-                "without a fault, replicas left an ISR (1)", "without a fault, brokers were fenced (2)",
-                "without a fault, leaders of partitions changed (3)",
-                "without a fault, the active controller changed (4)");
+        assertThat(SaturationRules.withoutFaults(STORED_ONCE, new Disruptions(1, 2, 3, 4, true)))
+                .containsExactly(
+                        "without a fault, replicas left an ISR (1)",
+                        "without a fault, brokers were fenced (2)",
+                        "without a fault, leaders of partitions changed (3)",
+                        "without a fault, the active controller changed (4)");
     }
 
     @Test

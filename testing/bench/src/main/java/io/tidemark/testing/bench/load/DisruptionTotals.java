@@ -1,5 +1,7 @@
-package io.tidemark.testing.bench;
+package io.tidemark.testing.bench.load;
 
+import io.tidemark.testing.bench.Clusters;
+import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.cluster.ClosingClusters;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
@@ -10,13 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Adds up the ISR exits, fencings and elections of all clusters that this JVM closes. Thread-safe. */
-final class DisruptionTotals {
+public final class DisruptionTotals {
     /** By the end of their keys. */
     private final Map<String, Disruptions> totals = new TreeMap<>();
 
     private DisruptionTotals() {}
 
-    static DisruptionTotals start() {
+    public static DisruptionTotals start() {
         DisruptionTotals totals = new DisruptionTotals();
         ClosingClusters.observe(totals::add);
         return totals;
@@ -37,7 +39,7 @@ final class DisruptionTotals {
     }
 
     /** Adds the totals of each product that has run. */
-    synchronized void put(String prefix, Figures figures) {
+    public synchronized void put(String prefix, Figures figures) {
         totals.forEach((suffix, total) -> figures.put(prefix, suffix, total));
     }
 }

@@ -1,5 +1,9 @@
-package io.tidemark.testing.bench;
+package io.tidemark.testing.bench.partitions;
 
+import io.tidemark.testing.bench.Clusters;
+import io.tidemark.testing.bench.Figures;
+import io.tidemark.testing.bench.Part;
+import io.tidemark.testing.bench.ProcessCost;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.SteadyProducer;
@@ -24,7 +28,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * and reads back and compares. Then it restarts one node while a producer writes to another topic, and waits until the
  * node is in all ISRs. Last, it measures the nodes' memory and their processor time without any requests.
  */
-final class FiveThousandPart implements Part {
+public final class FiveThousandPart implements Part {
     private static final int PARTITIONS = 5_000;
     private static final int RECORDS = 3;
     private static final int STEADY_PARTITIONS = 30;

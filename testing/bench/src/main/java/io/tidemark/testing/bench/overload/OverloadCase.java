@@ -37,7 +37,7 @@ public record OverloadCase(String name, FloodClient client, int writers, int par
             new OverloadCase("librdkafka-64", FloodClient.LIBRDKAFKA, 64, 100, 2, 4, "", 1_000),
             new OverloadCase("kafkajs-8", FloodClient.KAFKAJS, 8, 1, 30, 1, "256m", 400),
             new OverloadCase("kafka-python-8", FloodClient.KAFKA_PYTHON, 8, 1, 30, 4, "", 400),
-            new OverloadCase("java-64", FloodClient.JAVA, 64, 100, 0, 4, "256m", 1_000));
+            new OverloadCase("java-8", FloodClient.JAVA, 8, 100, 0, 4, "256m", 1_000));
 
     private static final boolean WITH_KAFKA = Boolean.parseBoolean(System.getProperty("kafka", "true"));
     private static final int NODES = 3;

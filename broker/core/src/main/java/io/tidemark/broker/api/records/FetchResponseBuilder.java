@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the response to a Fetch of one version. Not thread-safe. */
 final class FetchResponseBuilder {
     private static final short FIRST_WITH_LEADERS = 12;
+    private static final short FIRST_WITH_STORAGE_ERROR = 6;
     private static final short FIRST_WITH_ENDPOINTS = 16;
     private static final long NO_OFFSET = -1;
 
@@ -64,7 +65,7 @@ final class FetchResponseBuilder {
         LogRegion records = fetched.records();
         boolean isBroker = !(reader instanceof FetchReader.Consumer);
         PartitionData data = new PartitionData().setPartitionIndex(key.partition())
-                .setErrorCode(fetched.error().code())
+                .setErrorCode(forVersion(fetched.error()).code())
                 .setHighWatermark(fetched.highWatermark())
                 .setLastStableOffset(fetched.lastStableOffset())
                 .setLogStartOffset(
@@ -109,5 +110,12 @@ final class FetchResponseBuilder {
                 : view.image().topics().topic(key.topicId());
         return topic == null || key.partition() < 0 || key.partition() >= topic.partitions().size() ? null
                 : topic.partitions().get(key.partition());
+    }
+
+    /** Older clients do not support KAFKA_STORAGE_ERROR (KIP-112). */
+    private Errors forVersion(Errors error) {
+        return error == Errors.KAFKA_STORAGE_ERROR && version < FIRST_WITH_STORAGE_ERROR
+                ? Errors.NOT_LEADER_OR_FOLLOWER
+                : error;
     }
 }

@@ -39,6 +39,7 @@ final class ProduceRequestState {
      * fail.
      */
     private static final short FIRST_WITH_LEADERS = 10;
+    private static final short FIRST_WITH_STORAGE_ERROR = 4;
     private static final short FIRST_WITH_IDS = 13;
 
     /** The client id of Kafka's tools, the only client that may write to internal topics. */
@@ -186,7 +187,7 @@ final class ProduceRequestState {
     private PartitionProduceResponse toResponse(PartitionAppend append, LeaderHints hints) {
         ProduceResult produceResult = append.result();
         PartitionProduceResponse result = new PartitionProduceResponse().setIndex(append.index())
-                .setErrorCode(produceResult.error().code())
+                .setErrorCode(forVersion(produceResult.error()).code())
                 .setErrorMessage(produceResult.message())
                 .setBaseOffset(produceResult.baseOffset())
                 .setLogAppendTimeMs(produceResult.logAppendTimeMs())
@@ -213,5 +214,12 @@ final class ProduceRequestState {
         hints.add(partition);
         result.setCurrentLeader(new ProduceResponseData.LeaderIdAndEpoch().setLeaderId(partition.leader())
                 .setLeaderEpoch(partition.leaderEpoch()));
+    }
+
+    /** Older clients do not support KAFKA_STORAGE_ERROR (KIP-112). */
+    private Errors forVersion(Errors error) {
+        return error == Errors.KAFKA_STORAGE_ERROR && request.version() < FIRST_WITH_STORAGE_ERROR
+                ? Errors.NOT_LEADER_OR_FOLLOWER
+                : error;
     }
 }

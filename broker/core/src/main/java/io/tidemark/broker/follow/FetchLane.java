@@ -4,7 +4,7 @@ package io.tidemark.broker.follow;
 enum FetchLane {
     /** Followers in the ISR. Their fetches have the configured sizes. */
     LIGHT(0),
-    /** Followers in the ISR that receive large pieces. Their fetches grow to fill the link. */
+    /** Followers in the ISR of {@link BulkTopics}. Their fetches grow to fill the link. */
     BULK(1),
     /** Followers outside the ISR. Their fetches grow to twice that size, so that they gain on the writers. */
     CATCHING_UP(2);

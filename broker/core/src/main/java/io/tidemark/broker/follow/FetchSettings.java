@@ -57,7 +57,7 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
 
     private static final int COLLECT_BYTES = 128 << 10;
 
-    /** A follower that receives this much of one partition at once belongs in {@link FetchLane#BULK}. */
+    /** A topic of which a shard receives this much in a second may belong in {@link FetchLane#BULK}. */
     private static final int BULK_BYTES = 256 << 10;
 
     static FetchSettings of(NodeConfig node, long directMemoryBytes) {
@@ -90,9 +90,8 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
         return lane == FetchLane.CATCHING_UP ? growth.catchingUpBytes() : maxBytes;
     }
 
-    /** Returns whether so many bytes of one partition in a response show that it is written to heavily. */
-    boolean isBulk(int partitionBytes) {
-        return partitionBytes >= Math.min(BULK_BYTES, maxPartitionBytes);
+    int bulkBytes() {
+        return Math.min(BULK_BYTES, maxPartitionBytes);
     }
 
     /** Returns the backoff after this many consecutive failures, from 1. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -133,6 +134,12 @@ final class LeaderFetcher {
             toForget.add(key);
         if (followed.isEmpty())
             sendSoon();
+    }
+
+    /** Has the next request hand over a topic's partitions that belong in another lane, also the idle ones. */
+    void checkLanes(Uuid topicId) {
+        followed.keySet().stream().filter(key -> key.topicId().equals(topicId)).forEach(ready::add);
+        sendSoon();
     }
 
     private void drop(Followed gone) {
@@ -408,7 +415,7 @@ final class LeaderFetcher {
         return link != null && link.isConnected();
     }
 
-    /** Connects before it has any partitions, so that their writers do not wait for that. */
+    /** Connects before it has any partitions. */
     void connectAhead() {
         if (link == null && !isBackingOff && !isClosed)
             connect();

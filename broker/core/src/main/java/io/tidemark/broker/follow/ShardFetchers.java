@@ -14,14 +14,13 @@ import io.tidemark.replication.request.FetchPosition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.Uuid;
 
 /**
  * The fetchers for the followers of one shard. Each broker that leads any of them has a {@link LeaderFetcher} for
  * each {@link FetchLane} that is in use. Owned by the shard.
  */
 public final class ShardFetchers implements FetchSchedule {
-    /** A partition leaves {@link FetchLane#BULK} when it has received only small pieces for this long. */
-    static final long BULK_MS = 5_000;
 
     /**
      * The dependencies that all fetchers of the shard share.
@@ -47,9 +46,7 @@ public final class ShardFetchers implements FetchSchedule {
     private final Context context;
     private final Map<Source, LeaderFetcher> bySource = new HashMap<>();
     private final Map<PartitionKey, LeaderFetcher> byPartition = new HashMap<>();
-
-    /** When each partition that is written to heavily last received a large piece. */
-    private final Map<PartitionKey, Long> lastBulkMs = new HashMap<>();
+    private final Map<Integer, BulkTopics> bulkByLeader = new HashMap<>();
 
     /** Creates an instance without connections. */
     public ShardFetchers(EventLoopShard shard, Clock clock, NodeConfig node, LongSupplier brokerEpoch,
@@ -69,9 +66,7 @@ public final class ShardFetchers implements FetchSchedule {
         if (next == null)
             return;
         PartitionKey key = PartitionKey.of(partition.id());
-        LeaderFetcher fetcher = bySource
-                .computeIfAbsent(new Source(next.leader(), laneOf(next.leader(), key, partition)),
-                        this::create);
+        LeaderFetcher fetcher = fetcherOf(next.leader(), laneOf(next.leader(), key, partition));
         LeaderFetcher before = byPartition.put(key, fetcher);
         if (before != null && before != fetcher)
             before.forget(key);
@@ -81,9 +76,25 @@ public final class ShardFetchers implements FetchSchedule {
     private FetchLane laneOf(int leader, PartitionKey key, Partition partition) {
         if (!context.isInSync(partition))
             return FetchLane.CATCHING_UP;
-        LeaderFetcher bulk = lastBulkMs.containsKey(key) ? bySource.get(new Source(leader, FetchLane.BULK))
-                : null;
-        return bulk != null && bulk.isConnected() ? FetchLane.BULK : FetchLane.LIGHT;
+        return bulkTopicsOf(leader).contains(key.topicId()) ? FetchLane.BULK : FetchLane.LIGHT;
+    }
+
+    private BulkTopics bulkTopicsOf(int leader) {
+        return bulkByLeader.computeIfAbsent(leader, _ -> new BulkTopics(context.settings().bulkBytes()));
+    }
+
+    /** Moves a topic's partitions only once their new connection is established, so that no writer waits for that. */
+    private void moveToBulk(int leader, Uuid topicId) {
+        LeaderFetcher bulk = fetcherOf(leader, FetchLane.BULK);
+        if (bulk.isConnected()) {
+            bulkTopicsOf(leader).add(topicId);
+            fetcherOf(leader, FetchLane.LIGHT).checkLanes(topicId);
+        } else
+            bulk.connectAhead();
+    }
+
+    private LeaderFetcher fetcherOf(int leader, FetchLane lane) {
+        return bySource.computeIfAbsent(new Source(leader, lane), this::create);
     }
 
     private LeaderFetcher create(Source source) {
@@ -101,7 +112,6 @@ public final class ShardFetchers implements FetchSchedule {
         @Override
         public void lost(PartitionKey key) {
             byPartition.remove(key);
-            lastBulkMs.remove(key);
         }
 
         @Override
@@ -116,16 +126,10 @@ public final class ShardFetchers implements FetchSchedule {
 
         @Override
         public void received(PartitionKey key, int bytes) {
-            if (bytes == 0 || source.lane == FetchLane.CATCHING_UP)
-                return;
-            if (context.settings().isBulk(bytes)) {
-                lastBulkMs.put(key, context.clock().monotonicMs());
-                bySource.computeIfAbsent(new Source(source.leader, FetchLane.BULK),
-                        ShardFetchers.this::create)
-                        .connectAhead();
-            } else if (lastBulkMs.get(key) instanceof Long atMs
-                    && context.clock().monotonicMs() - atMs > BULK_MS)
-                lastBulkMs.remove(key);
+            if (bytes > 0 && source.lane != FetchLane.CATCHING_UP
+                    && bulkTopicsOf(source.leader).received(key.topicId(), bytes,
+                            context.clock().monotonicMs()))
+                moveToBulk(source.leader, key.topicId());
         }
 
         @Override
@@ -146,6 +150,7 @@ public final class ShardFetchers implements FetchSchedule {
                     return;
             }
             context.contact().clear(source.leader);
+            bulkByLeader.remove(source.leader);
         }
     }
 

@@ -162,28 +162,34 @@ class LeaderFetcherTest {
     }
 
     @Test
-    void heavilyWrittenPartitionHasAnotherConnectionUntilItCalmsDown() {
-        assign(openPartition(new TopicIdPartition(ID.topicId(), 1, "t")), LEADER, BrokerIds.of(SELF, LEADER));
+    void heavilyWrittenTopicHasAnotherConnectionUntilItCalmsDown() {
+        BrokerIds isr = BrokerIds.of(SELF, LEADER);
+        assign(openPartition(new TopicIdPartition(ID.topicId(), 1, "t")), LEADER, isr);
+        assign(openPartition(new TopicIdPartition(new Uuid(2, 2), 0, "light")), LEADER, isr);
         isReachable = true;
         passMs(2_000);
         SentRequest light = requests.getLast();
         answer(light, 500_000);
-        SentRequest bulk = lastRequestAt(1);
+        answer(lastRequestAt(1), 500_000);
+        SentRequest bulk = lastRequestAt(2);
+        assertThat(bulk.request().topics()).singleElement()
+                .satisfies(topic -> assertThat(topic.partitions()).as("also the idle one").hasSize(2));
         assertThat(bulk.connection()).isNotEqualTo(light.connection());
 
-        passMs(ShardFetchers.BULK_MS + 1);
+        passMs(BulkTopics.CALM_MS + 1);
         answer(bulk, 100);
         SentRequest waiting = requests.stream().filter(each -> each.connection() == light.connection())
                 .toList()
                 .getLast();
         shard.run(() -> waiting.response().accept(new FetchResponseData().setSessionId(1)));
         passMs(1);
-        assertThat(lastRequestAt(2).connection()).isEqualTo(light.connection());
+        assertThat(lastRequestAt(3).connection()).isEqualTo(light.connection());
     }
 
     private SentRequest lastRequestAt(long offset) {
         return requests.stream().filter(each -> each.request().topics().stream()
-                .anyMatch(topic -> topic.partitions().getFirst().fetchOffset() == offset)).toList().getLast();
+                .flatMap(topic -> topic.partitions().stream()).anyMatch(at -> at.fetchOffset() == offset))
+                .toList().getLast();
     }
 
     private FetchRequestData lastRequest() {

@@ -39,6 +39,6 @@ final class TransferTimes {
 
     /** Returns whether a broker may still be busy with a large response. */
     boolean isReceiving(int brokerId, long nowMs) {
-        return dueMs.get(brokerId) instanceof Long due && nowMs < due;
+        return nowMs < dueMs.getOrDefault(brokerId, Long.MIN_VALUE);
     }
 }

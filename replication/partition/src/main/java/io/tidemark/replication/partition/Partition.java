@@ -1,9 +1,9 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.replication.flow.BackpressureView;
-import io.tidemark.replication.flow.IncomingWrite;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.replication.flow.IncomingWrite;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.Mirroring;

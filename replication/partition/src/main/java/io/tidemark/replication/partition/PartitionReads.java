@@ -68,6 +68,10 @@ final class PartitionReads {
 
     private static FetchedPartition readAll(LocalReplica local, PartitionFetch fetch, long end,
             boolean atLeastOneBatch) {
+        // Under load most partitions of a follower's session find the response full, and need no lookup for that.
+        if (fetch.maxBytes() == 0 && !atLeastOneBatch && fetch.fetchOffset() < end
+                && fetch.fetchOffset() >= local.log().logStartOffset())
+            return answer(local, fetch, end, Nothing.BATCH_TOO_LARGE);
         return answer(local, fetch, end,
                 local.log().read(fetch.fetchOffset(), end, fetch.maxBytes(), atLeastOneBatch));
     }

@@ -60,7 +60,7 @@ class SerialListingsTest {
             onlyRunning().respond(new ListGroupsResponseData());
             onlyRunning().respond(new ListGroupsResponseData());
 
-            Waits.until("all are answered", () -> broker.requestBytes() == 0);
+            Waits.until("all are answered", () -> broker.requests.count() == 0);
         }
     }
 

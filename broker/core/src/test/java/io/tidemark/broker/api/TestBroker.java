@@ -115,6 +115,7 @@ public final class TestBroker implements AutoCloseable {
 
     /** Whether clients have ClusterAction, as far as quotas and the limits on connections are concerned. */
     public volatile boolean areClientsBrokers = true;
+    public final OpenRequests requests = new OpenRequests();
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards = ShardGroup.start(1, faults);
     private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
@@ -160,7 +161,7 @@ public final class TestBroker implements AutoCloseable {
                 budgets.of(StateKind.CONNECTIONS));
         network.bind();
         ApiRouter router = new ApiRouter(SELF, handlers(feature, random),
-                List.of(new BrokerRecognition(_ -> areClientsBrokers)
+                List.of(requests, new BrokerRecognition(_ -> areClientsBrokers)
                         .andThen(quotas.filter(_ -> areClientsBrokers))),
                 (_, _, responder) -> responder.closeConnection(), images);
         network.accept(router, router, router::unservedApiVersions);

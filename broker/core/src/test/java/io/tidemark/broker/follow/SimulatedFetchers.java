@@ -23,7 +23,7 @@ public final class SimulatedFetchers {
         this.settings = settings;
     }
 
-    /** @param maxBytes the maximum size of one response, and of one partition in it */
+    /** Returns fetchers whose responses, and each partition in them, have at most this many bytes. */
     public static SimulatedFetchers ofFixedSize(int maxWaitMs, int maxBytes) {
         return new SimulatedFetchers(new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200,
                 new FetchSettings.GrowthLimits(maxBytes, maxBytes, maxBytes)));

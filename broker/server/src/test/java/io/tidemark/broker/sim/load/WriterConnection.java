@@ -133,7 +133,10 @@ final class WriterConnection implements ConnectionEvents {
     }
 
     private void respond() {
-        while (!unanswered.isEmpty() && unanswered.element().error instanceof Errors error) {
+        while (!unanswered.isEmpty()) {
+            Errors error = unanswered.element().error;
+            if (error == null)
+                break;
             Batch batch = unanswered.remove().batch;
             if (batch.acks() != 0)
                 connection.send(new Reply.Answered(batch, error));

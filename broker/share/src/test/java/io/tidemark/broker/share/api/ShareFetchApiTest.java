@@ -143,11 +143,11 @@ class ShareFetchApiTest {
     @Test
     void aConsumerThatDisconnectsWhileItWaitsLeavesNoRequestInMemory() throws Exception {
         send(client, request("one", 0));
-        Waits.until("the fetch waits", () -> broker.requestBytes() > 0);
+        Waits.until("the fetch waits", () -> broker.requests.count() > 0);
 
         client.close();
 
-        Waits.until("its memory is free", () -> broker.requestBytes() == 0);
+        Waits.until("its memory is free", () -> broker.requests.count() == 0);
     }
 
     @Test

@@ -34,6 +34,11 @@ final class CopySpeed {
         isDistant = requestedBytes > DISTANT_FETCH_BYTES;
     }
 
+    /** Returns for how long the records of the last response have not been reported; 0 if they have. */
+    long outstandingMs(long nowMs) {
+        return sentBytes == 0 ? 0 : nowMs - sentMs;
+    }
+
     /** Called when the follower reports more records than before. */
     void acknowledged(long nowMs) {
         if (sentBytes == 0)

@@ -11,16 +11,17 @@ import io.tidemark.replication.replica.ReplicationLimits;
  * What the leaders of one shard share to maintain their ISRs. Owned by the shard.
  *
  * @param silentBrokers the brokers that have already kept a produce request waiting for too long
+ * @param silence how long the brokers may fetch nothing
  * @param transfers how long the brokers may take for the responses that they were sent
  * @param window what the leaders may append beyond their own windows
  */
 public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
-        IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, TransferTimes transfers,
+        IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, SilenceAllowance silence, TransferTimes transfers,
         SharedWindow window) {
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
-                new SlowBrokers(limits), new TransferTimes(limits), new SharedWindow(shard, clock, limits));
+                new SlowBrokers(limits), new SilenceAllowance(limits), new TransferTimes(limits), new SharedWindow(shard, clock, limits));
     }
 
     long nowMs() {

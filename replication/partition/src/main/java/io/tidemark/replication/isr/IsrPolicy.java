@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <li>A member that has not been caught up for {@code replica.lag.time.max.ms} is removed, and so is one
  * that has held writers back for that long while another member copied much faster ({@link SlowBrokers}). A member that
  * still copies stays if {@code min.insync.replicas} requires it: without it, writers would not be faster but fail.
- * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs}, or longer after a large response
- * ({@link TransferTimes}), while a produce request has waited for
- * it that long is removed, as long as {@code min.insync.replicas} members remain, so that a hung broker does not
+ * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs}, or longer if it is busy
+ * ({@link TransferTimes}, {@link SilenceAllowance}), while a produce request has waited for it that long is
+ * removed, as long as {@code min.insync.replicas} members remain, so that a hung broker does not
  * block producers for {@code replica.lag.time.max.ms}. If a produce request has already waited that long for it in
  * another partition, and it has not fetched since, it is removed at once. No member is removed by this rule if the
  * controllers have not answered since the member's last fetch either: then this leader is probably the one that is
@@ -34,12 +34,14 @@ final class IsrPolicy {
     private final LocalReplica local;
     private final Followers followers;
     private final long epochStartOffset;
+    private final boolean isNewPartition;
 
-    IsrPolicy(IsrContext context, LocalReplica local, Followers followers, long epochStartOffset) {
+    IsrPolicy(IsrContext context, LocalReplica local, Followers followers, long epochStartOffset, boolean isNewPartition) {
         this.context = context;
         this.local = local;
         this.followers = followers;
         this.epochStartOffset = epochStartOffset;
+        this.isNewPartition = isNewPartition;
     }
 
     /**
@@ -108,7 +110,7 @@ final class IsrPolicy {
             if (silent == null)
                 break;
             long silentMs = nowMs - Math.max(silent.lastSeenMs(), sinceMs);
-            if (silentMs < context.limits().quickLagMs() && !isKnownSilent(silent))
+            if (silentMs < context.silence().allowedMs(silent, isNewPartition, nowMs) && !isKnownSilent(silent))
                 break;
             if (!context.cluster().haveControllersAnsweredSince(silent.lastSeenMs()))
                 break;

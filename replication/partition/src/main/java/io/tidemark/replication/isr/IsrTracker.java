@@ -48,7 +48,7 @@ public final class IsrTracker {
         this.local = local;
         this.listener = listener;
         this.registration = registration;
-        this.policy = new IsrPolicy(context, local, followers, epochStartOffset);
+        this.policy = new IsrPolicy(context, local, followers, epochStartOffset, registration.leaderEpoch() == 0);
         this.negotiation = new IsrNegotiation(context, local.id(), followers, listener);
         this.staleLeaderCheck = new StaleLeaderCheck(context, local.id(), followers, negotiation);
         this.highWatermark = new HighWatermark(context, local, followers, policy, negotiation);
@@ -173,9 +173,16 @@ public final class IsrTracker {
      */
     public boolean fetched(FetchReader.Follower reader, long fetchOffset) {
         ReplicaProgress follower = followers.find(reader.brokerId());
-        if (follower == null || !follower.fetched(reader.brokerEpoch(), fetchOffset, reader.logStartOffset(),
-                local.log().logEndOffset(), context.nowMs()))
+        if (follower == null)
             return false;
+        long nowMs = context.nowMs();
+        long tookMs = follower.speed().outstandingMs(nowMs);
+        if (!follower.fetched(reader.brokerEpoch(), fetchOffset, reader.logStartOffset(),
+                local.log().logEndOffset(), nowMs))
+            return false;
+        context.silence().fetched(reader.brokerId(), nowMs);
+        if (isMember(reader.brokerId()))
+            context.silence().acknowledged(tookMs, nowMs);
         context.silentBrokers().markActive(reader.brokerId());
         staleLeaderCheck.recheck(registration.isr());
         return true;

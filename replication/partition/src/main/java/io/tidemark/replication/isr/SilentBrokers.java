@@ -1,5 +1,7 @@
 package io.tidemark.replication.isr;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.Shard;
 import java.util.LinkedHashSet;
@@ -12,6 +14,8 @@ import java.util.Set;
  * hung broker again. A broker stays in the set for {@code replica.lag.time.max.ms} at most. Owned by the shard.
  */
 final class SilentBrokers {
+    private static final Logger LOG = LoggerFactory.getLogger(SilentBrokers.class);
+
     private final Shard shard;
     private final long replicaLagTimeMaxMs;
     private final Set<IsrTracker.Listener> leaders = new LinkedHashSet<>();
@@ -39,6 +43,7 @@ final class SilentBrokers {
         if (silent.contains(brokerId))
             return;
         silent = silent.plus(brokerId);
+        LOG.info("Broker {} has stopped fetching from {}; removing it from the ISRs whose writers wait", brokerId, shard);
         shard.execute(() -> leaders.forEach(IsrTracker.Listener::checkSilentFollowers));
         shard.schedule(replicaLagTimeMaxMs, () -> markActive(brokerId));
     }

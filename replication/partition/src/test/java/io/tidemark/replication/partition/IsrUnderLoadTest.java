@@ -91,6 +91,43 @@ class IsrUnderLoadTest {
     }
 
     @Test
+    void followerHasTimeToCreateTheLogOfANewPartition() {
+        it.lead(0, 1, 2, 3);
+        new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
+        it.followerFetches(2, 1, 0);
+        assertBroker3LeavesAfter(2_500, () -> {});
+    }
+
+    @Test
+    void followerThatFetchesOtherPartitionsHasMoreTime() {
+        Partition other = it.openAnother(1);
+        it.lead(1, 1, 2, 3);
+        new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
+        it.followerFetches(2, 1, 1);
+        assertBroker3LeavesAfter(2_500, () -> other.fetch(
+                new PartitionFetch(new FetchReader.Follower(3, 30, 0), 0, 1, PartitionFetch.NO_EPOCH, MIB), true));
+    }
+
+    @Test
+    void followerHasMoreTimeWhileTheOtherIsSlowToo() {
+        it.lead(1, 1, 2, 3);
+        new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
+        it.run(() -> it.partition.sentToFollower(2, 100, MIB));
+        it.passMs(200);
+        it.followerFetches(2, 1, 1);
+        assertBroker3LeavesAfter(1_400, () -> {});
+    }
+
+    private void assertBroker3LeavesAfter(int ms, Runnable meanwhile) {
+        for (int passed = 0; passed < ms; passed += 100) {
+            assertThat(it.proposed).isEmpty();
+            it.run(meanwhile);
+            it.passMs(100);
+        }
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 2);
+    }
+
+    @Test
     void followerThatHoldsWritersBackAndIsMuchSlowerThanAnotherLeaves() {
         saturateFor15Seconds(10, MIB);
         assertThat(it.proposed.element().brokers()).containsExactly(1, 2);

@@ -139,7 +139,6 @@ final class LeaderFetcher {
     /** Has the next request hand over a topic's partitions that belong in another lane, also the idle ones. */
     void checkLanes(Uuid topicId) {
         followed.keySet().stream().filter(key -> key.topicId().equals(topicId)).forEach(ready::add);
-        sendSoon();
     }
 
     private void drop(Followed gone) {

@@ -131,7 +131,7 @@ class ConnectionLoginTest {
                 handshake(client, VERSION);
                 client.send(RawClient.frame(ApiKeys.SASL_AUTHENTICATE, VERSION, 1,
                         new SaslAuthenticateRequestData().setAuthBytes(WRONG)));
-                Waits.until("the token is there", () -> network.memory.used() > 0);
+                Waits.until("the token is there", () -> !network.refusals.isEmpty());
             }
             Waits.until("the connection has ended", () -> network.ended.get() == 1);
             Waits.until("the memory is free", () -> network.memory.used() == 0);

@@ -54,8 +54,13 @@ final class CopySpeed {
         return bytes == 0 ? Float.POSITIVE_INFINITY : responseBytes * ms / bytes;
     }
 
-    /** Returns whether this follower is much slower than another, for a reason other than its distance. */
-    boolean isSlowBeside(CopySpeed other) {
-        return !isDistant && SLOW_FACTOR * bytes * other.ms < other.bytes * ms;
+    /**
+     * Returns whether this follower is much slower than another, for a reason other than its distance. The response in
+     * flight counts too, since a slow follower of many partitions rarely completes one of each.
+     */
+    boolean isSlowBeside(CopySpeed other, long nowMs) {
+        boolean isOverdue = sentBytes > TransferTimes.SMALL_RESPONSE_BYTES
+                && outstandingMs(nowMs) > SLOW_FACTOR * other.expectedMs(sentBytes);
+        return !isDistant && (isOverdue || SLOW_FACTOR * bytes * other.ms < other.bytes * ms);
     }
 }

@@ -64,9 +64,9 @@ final class Followers {
     }
 
     /** Returns whether a member copies much faster than a follower. */
-    boolean isSlow(ReplicaProgress follower, BrokerIds isr) {
+    boolean isSlow(ReplicaProgress follower, BrokerIds isr, long nowMs) {
         for (ReplicaProgress other : all) {
-            if (isr.contains(other.brokerId()) && follower.speed().isSlowBeside(other.speed()))
+            if (other.brokerId() != follower.brokerId() && isr.contains(other.brokerId()) && follower.speed().isSlowBeside(other.speed(), nowMs))
                 return true;
         }
         return false;

@@ -78,7 +78,7 @@ final class IsrPolicy {
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress follower = followers.get(i);
             if (isr.contains(follower.brokerId()) && lagsBy(lagMs, follower, isrCaughtUpMs, nowMs)
-                    && followers.isSlow(follower, isr))
+                    && followers.isSlow(follower, isr, nowMs))
                 context.slowBrokers().markDelaying(follower.brokerId(), nowMs);
         }
     }

@@ -98,7 +98,7 @@ public final class ClusterMutations {
                     "follower.isOneFetchBehind(nowMs, quickLagMs)", "false"),
             new Mutation("under load, a slow follower throttles the writers for ever",
                     OverloadScenario.SlowFollower.class, 0, ISR + "IsrPolicy",
-                    "followers.isSlow(follower, isr)", "false"),
+                    "followers.isSlow(follower, isr, nowMs)", "false"),
             new Mutation("under load, a light writer waits behind the records of heavy ones",
                     OverloadScenario.LightWriter.class, 0, "io.tidemark.broker.follow.ShardFetchers",
                     "bulk.isConnected()", "false"));

@@ -9,6 +9,9 @@ import java.util.Map;
  * take turns among partitions, so each one alone is caught up now and then. Owned by the shard; one entry for each broker.
  */
 final class SlowBrokers {
+    /** For this many lag times, a broker that was found slow is slow again with its next delay. */
+    private static final int REMEMBERED_LAGS = 6;
+
     private record Delays(long firstMs, long lastMs) {}
 
     private final ReplicationLimits limits;
@@ -28,7 +31,9 @@ final class SlowBrokers {
 
     /** The longer the delays have lasted, the longer their writers may also be waiting in another shard. */
     private long maxGapMs(Delays known) {
-        return Math.min(limits.stallMs() + known.lastMs - known.firstMs, limits.replicaLagTimeMaxMs());
+        long lagMs = limits.replicaLagTimeMaxMs();
+        long lastedMs = known.lastMs - known.firstMs;
+        return lastedMs > lagMs ? REMEMBERED_LAGS * lagMs : Math.min(limits.stallMs() + lastedMs, lagMs);
     }
 
     /** Returns whether a broker has delayed writers again and again for the lag time, and within the last one. */

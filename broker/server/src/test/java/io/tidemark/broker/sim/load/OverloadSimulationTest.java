@@ -41,7 +41,8 @@ class OverloadSimulationTest {
 
     @Test
     void slowFollowerLeavesAllOfManyPartitions() {
-        new OverloadScenario.SlowFollower().accept(12);
+        for (long seed : new long[] {11, 12, 28})
+ new OverloadScenario.SlowFollower().accept(seed);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.CompactionKeys;
@@ -93,6 +94,7 @@ public final class ReplicaHost {
     private final BackgroundCopyThrottle scrubs;
     private final List<ShardReplicas> shards = new ArrayList<>();
     private final ReplicationThrottles throttles;
+    private final SlowBrokers slowBrokers;
     /** Most topics have equal configs, and share one object. */
     private LogConfig lastLogConfig = LogConfig.DEFAULT;
 
@@ -114,6 +116,7 @@ public final class ReplicaHost {
         cleanings = cleanings();
         scrubs = new BackgroundCopyThrottle(dependencies.shards().size(),
                 () -> setting(LogKeys.LOG_SCRUB_BYTES_PER_SECOND), dependencies.clock().monotonicNanos());
+        slowBrokers = new SlowBrokers(limits());
         throttles = new ReplicationThrottles(dependencies.clock(),
                 dependencies.node().get(ReplicationKeys.REPLICATION_QUOTA_WINDOW_NUM),
                 TimeUnit.SECONDS.toMillis(
@@ -153,6 +156,7 @@ public final class ReplicaHost {
                         new AlterPartitionSender(shard, brokerId, dependencies.cache()::ownBrokerEpoch,
                                 dependencies.proposals()),
                         dependencies.cache(), dependencies.fetches().apply(index), limits(), throttles)
+.with(slowBrokers)
                         .with(dependencies.repairs().apply(index), dependencies.damages()),
                 index);
         return new ShardReplicas(dependencies.store(), queues, context,

@@ -24,6 +24,12 @@ public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, Clu
                 new SlowBrokers(limits), new SilenceAllowance(limits), new TransferTimes(limits), new SharedWindow(shard, clock, limits));
     }
 
+    /** Returns this context with the slow brokers that all shards have found. */
+    public IsrContext with(SlowBrokers ofAllShards) {
+        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, ofAllShards, silence, transfers,
+                window);
+    }
+
     long nowMs() {
         return clock.monotonicMs();
     }

@@ -1,5 +1,6 @@
 package io.tidemark.replication.isr;
 
+import java.util.function.BooleanSupplier;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.ReplicationLimits;
@@ -35,13 +36,16 @@ final class IsrPolicy {
     private final Followers followers;
     private final long epochStartOffset;
     private final boolean isNewPartition;
+    private final BooleanSupplier isUnderMinIsr;
 
-    IsrPolicy(IsrContext context, LocalReplica local, Followers followers, long epochStartOffset, boolean isNewPartition) {
+    IsrPolicy(IsrContext context, LocalReplica local, Followers followers, long epochStartOffset, boolean isNewPartition,
+ BooleanSupplier isUnderMinIsr) {
         this.context = context;
         this.local = local;
         this.followers = followers;
         this.epochStartOffset = epochStartOffset;
         this.isNewPartition = isNewPartition;
+        this.isUnderMinIsr = isUnderMinIsr;
     }
 
     /**
@@ -83,7 +87,7 @@ final class IsrPolicy {
         }
     }
 
-    /** A slow follower may still lag as much as one that {@link #isJoining}, or it would join again at once. */
+    /** A slow broker stays in the partitions in which it keeps up. */
     private boolean isLagging(ReplicaProgress follower, long isrCaughtUpMs, long nowMs) {
         ReplicationLimits limits = context.limits();
         boolean isSlow = context.slowBrokers().contains(follower.brokerId(), nowMs);
@@ -171,9 +175,11 @@ final class IsrPolicy {
                 && mayJoinOnceCaughtUp(follower);
     }
 
+    /** A slow broker catches up in one partition while the writers wait for it in another, and would never be out of all. */
     private boolean mayJoinOnceCaughtUp(ReplicaProgress follower) {
         return follower.logStartOffset() >= local.log().logStartOffset()
-                && context.cluster().mayJoinIsr(follower.brokerId(), follower.brokerEpoch());
+                && context.cluster().mayJoinIsr(follower.brokerId(), follower.brokerEpoch())
+ && (!context.slowBrokers().contains(follower.brokerId(), context.nowMs()) || isUnderMinIsr.getAsBoolean());
     }
 
     /**

@@ -1,35 +1,34 @@
 package io.tidemark.replication.isr;
 
+import java.util.concurrent.ConcurrentSkipListMap;
 import io.tidemark.replication.replica.ReplicationLimits;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The brokers whose slow copying keeps writers waiting. They are judged by all partitions of the shard together: writers
- * take turns among partitions, so each one alone is caught up now and then. Owned by the shard; one entry for each broker.
+ * The brokers whose slow copying keeps writers waiting. They are judged by all partitions of this broker together:
+ * writers take turns among partitions and shards, so each one alone is caught up now and then. Safe on any thread; one
+ * entry for each broker.
  */
-final class SlowBrokers {
+public final class SlowBrokers {
     /** For this many lag times, a broker that was found slow is slow again with its next delay. */
     private static final int REMEMBERED_LAGS = 6;
 
     private record Delays(long firstMs, long lastMs) {}
 
     private final ReplicationLimits limits;
-    private final Map<Integer, Delays> delays = new HashMap<>();
+    private final Map<Integer, Delays> delays = new ConcurrentSkipListMap<>();
 
-    SlowBrokers(ReplicationLimits limits) {
+    public SlowBrokers(ReplicationLimits limits) {
         this.limits = limits;
     }
 
     /** Records that writers of a partition wait for a broker now, while another member copies much faster. */
     void markDelaying(int brokerId, long nowMs) {
-        Delays known = delays.get(brokerId);
-        long firstMs = known != null && nowMs - known.lastMs <= maxGapMs(known)
-                ? known.firstMs : nowMs;
-        delays.put(brokerId, new Delays(firstMs, nowMs));
+        delays.merge(brokerId, new Delays(nowMs, nowMs),
+                (known, first) -> nowMs - known.lastMs <= maxGapMs(known) ? new Delays(known.firstMs, nowMs) : first);
     }
 
-    /** The longer the delays have lasted, the longer their writers may also be waiting in another shard. */
+    /** The longer the delays have lasted, the longer their writers may also be waiting for another leader. */
     private long maxGapMs(Delays known) {
         long lagMs = limits.replicaLagTimeMaxMs();
         long lastedMs = known.lastMs - known.firstMs;

@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
@@ -48,6 +49,12 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
         return new ReplicaContext(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits,
                 throttles, turnWrites, isr, jobs,
                 new RepairPorts(shard, clock, otherReplicas, damageListener, repairs.slots()), traffic, tier);
+    }
+
+    /** Returns this context with the slow brokers that all shards have found. */
+    public ReplicaContext with(SlowBrokers slowBrokers) {
+        return new ReplicaContext(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits,
+                throttles, turnWrites, isr.with(slowBrokers), jobs, repairs, traffic, tier);
     }
 
     /** Returns this context with remote storage. */

@@ -134,6 +134,32 @@ class IsrUnderLoadTest {
     }
 
     @Test
+    void slowFollowerThatCatchesUpStaysOutForTheLagTime() {
+        removeSlowFollowerAndLetItCatchUp();
+        it.passMs(10_001);
+        sweep();
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void slowFollowerJoinsAtOnceIfMinInsyncReplicasNeedsIt() {
+        removeSlowFollowerAndLetItCatchUp();
+        it.alive.remove(2);
+        it.lead(1, 1);
+        sweep();
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 3);
+    }
+
+    private void removeSlowFollowerAndLetItCatchUp() {
+        saturateFor15Seconds(10, MIB);
+        it.accept();
+        for (int i = 0; i < 10; i++)
+            it.followerFetches(2, it.log.logEndOffset(), 1);
+        it.followerFetches(3, it.log.logEndOffset(), 1);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
     void followerThatIsHalfAsFastAsAnotherStays() {
         saturateFor15Seconds(200, MIB);
         assertThat(it.proposed).isEmpty();

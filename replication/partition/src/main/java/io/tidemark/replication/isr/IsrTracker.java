@@ -232,7 +232,8 @@ public final class IsrTracker {
 
     /** Returns whether this leader has probably been replaced. Called while a produce request waits. */
     public boolean checkStale() {
-        return staleLeaderCheck.check(registration.isr());
+        boolean hasIsrAll = local.log().highWatermark() == local.log().logEndOffset();
+        return staleLeaderCheck.check(registration.isr(), hasIsrAll ? context.nowMs() : isrCaughtUpMs);
     }
 
     /** Returns whether {@link #checkStale} has found this leader stale, and it still is. */

@@ -27,17 +27,23 @@ final class StaleLeaderCheck {
         this.negotiation = negotiation;
     }
 
-    /** Evaluates the state, while a produce request is pending, and returns whether the leader is probably stale. */
-    boolean check(BrokerIds isr) {
-        boolean isIsolated = isIsolated(isr);
-        if (isIsolated != isStale)
-            set(isIsolated);
-        return isIsolated;
+    /**
+     * Evaluates the state, while a produce request is pending, and returns whether the leader is probably stale. A
+     * mistake fails requests after their append, so a member that is merely busy is no reason.
+     *
+     * @param sinceMs when all members last had everything
+     */
+    boolean check(BrokerIds isr, long sinceMs) {
+        if (!isStale && isIsolated(isr) && !areAllBusy(isr, sinceMs))
+            set(true);
+        return recheck(isr);
     }
 
     /** Evaluates the state again if the leader was probably stale, and returns whether it still is. */
     boolean recheck(BrokerIds isr) {
-        return isStale && check(isr);
+        if (isStale && !isIsolated(isr))
+            set(false);
+        return isStale;
     }
 
     /** Ends the check, because the replica no longer leads. */
@@ -55,6 +61,18 @@ final class StaleLeaderCheck {
         boolean withoutControllers = context.cluster().isSessionExpired()
                 || negotiation.isUnsettledFor(context.limits().replacedAfterMs());
         return withoutControllers && isAnySilent(isr);
+    }
+
+    private boolean areAllBusy(BrokerIds isr, long sinceMs) {
+        long nowMs = context.nowMs();
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress each = followers.get(i);
+            long silentMs = nowMs - Math.max(each.lastSeenMs(), sinceMs);
+            if (isr.contains(each.brokerId()) && !context.transfers().isReceiving(each.brokerId(), nowMs)
+                    && silentMs >= context.silence().allowedMs(each, false, nowMs))
+                return false;
+        }
+        return true;
     }
 
     private boolean isAnySilent(BrokerIds isr) {

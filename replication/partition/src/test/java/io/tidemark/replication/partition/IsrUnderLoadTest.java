@@ -118,6 +118,18 @@ class IsrUnderLoadTest {
         assertBroker3LeavesAfter(1_400, () -> {});
     }
 
+    @Test
+    void leaderWithoutControllersDoesNotFailWritesWhileItsFollowersAreBusy() {
+        it.lead(1, 1, 2);
+        it.isSessionExpired = true;
+        TestWrite write = new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
+        it.run(() -> it.partition.sentToFollower(2, MIB, MIB));
+        it.passMs(2_400);
+        assertThat(write.results.isWaiting()).isTrue();
+        it.passMs(200);
+        assertThat(it.isLeaderStale).isTrue();
+    }
+
     private void assertBroker3LeavesAfter(int ms, Runnable meanwhile) {
         for (int passed = 0; passed < ms; passed += 100) {
             assertThat(it.proposed).isEmpty();

@@ -148,6 +148,11 @@ public final class ReplicaHost {
         return Math.max(0, (long) bytesPerSecond);
     }
 
+    /** Returns whether any leader has held back a write in the last few seconds. Safe on any thread. */
+    public boolean isSaturated() {
+        return shards().stream().anyMatch(ShardReplicas::isSaturated);
+    }
+
     private ShardReplicas onShard(int index) {
         Shard shard = dependencies.shards().get(index);
         ReplicaContext context = dependencies.extension().extend(

@@ -143,6 +143,10 @@ public final class ShardReplicas {
         };
     }
 
+    boolean isSaturated() {
+        return context.isr().window().isSaturated();
+    }
+
     /** Returns the counts of what goes through the partitions. */
     public ShardTraffic traffic() {
         shard.requireOwner(this);

@@ -217,7 +217,7 @@ final class BrokerNode {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.reportCapacity(reporting::replicaCapacity);
-        created.requireProgress(progress::checkProgress);
+        created.requireProgress(() -> progress.allowsHeartbeat(reporting.host().isSaturated()));
         created.balance(reporting.loadReporter());
         created.start();
     }

@@ -20,6 +20,12 @@ final class StuckShardDetector {
     /** How long a shard is stuck before a warning says where. */
     static final long WARN_AFTER_MS = 1_000;
 
+    /**
+     * How long a shard may be stuck if writers were held back within as long a time before. Such a load blocks writes to
+     * the disk for seconds, on the other replicas too, and new leaders would make its clients send their records twice.
+     */
+    static final long OVERLOAD_GRACE_MS = 7_500;
+
     private static final int MAX_LOGGED_FRAMES = 20;
     private static final Logger LOG = LoggerFactory.getLogger(StuckShardDetector.class);
 
@@ -54,6 +60,8 @@ final class StuckShardDetector {
     private final Clock clock;
     private final AtomicInteger undrained = new AtomicInteger();
     private long probedNanos;
+    private long overloadedUntilMs = Long.MIN_VALUE;
+    private long toleratedUntilMs = Long.MIN_VALUE;
     private boolean hasWarned;
 
     StuckShardDetector(List<EventLoopShard> shards, Clock clock) {
@@ -70,6 +78,21 @@ final class StuckShardDetector {
             undrained.incrementAndGet();
             each.shard.dispatch(undrained::decrementAndGet, undrained::decrementAndGet);
         }
+    }
+
+    /**
+     * Returns whether the broker may send a heartbeat.
+     *
+     * @param isSaturated whether it holds writers back now
+     */
+    boolean allowsHeartbeat(boolean isSaturated) {
+        long nowMs = clock.monotonicMs();
+        if (!checkProgress())
+            return nowMs < toleratedUntilMs && undrained.get() == 0;
+        if (isSaturated)
+            overloadedUntilMs = nowMs + OVERLOAD_GRACE_MS;
+        toleratedUntilMs = nowMs < overloadedUntilMs ? nowMs + OVERLOAD_GRACE_MS : Long.MIN_VALUE;
+        return true;
     }
 
     /** Returns whether each shard has completed a task since this method last returned true. */
@@ -90,7 +113,7 @@ final class StuckShardDetector {
 
     private void warnOnce(Watched stuck) {
         long stuckMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - probedNanos);
-        if (hasWarned || stuckMs < WARN_AFTER_MS)
+        if (hasWarned || stuckMs < WARN_AFTER_MS || clock.monotonicMs() < toleratedUntilMs)
             return;
         hasWarned = true;
         LOG.warn("{} has been stuck for {} ms; sending no heartbeats until it continues{}", stuck.shard,

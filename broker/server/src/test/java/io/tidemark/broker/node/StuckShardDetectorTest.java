@@ -1,5 +1,7 @@
 package io.tidemark.broker.node;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.EventLoopShard;
@@ -92,6 +94,24 @@ class StuckShardDetectorTest {
 
         assertThat(timed.checkProgress()).isFalse();
         assertThat(log.messages()).singleElement().asString().hasLineCount(1).contains(getClass().getName());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStuckShardIsToleratedForAWhileOnlyIfWritersWereHeldBackBefore(boolean wasSaturated) {
+        SimulatedClock clock = new SimulatedClock();
+        StuckShardDetector timed = new StuckShardDetector(List.of(shards.shard(0)), clock);
+        shards.shard(0).execute(() -> {
+            begun.release();
+            mayEnd.acquireUninterruptibly();
+        });
+        begun.acquireUninterruptibly();
+        assertThat(timed.allowsHeartbeat(wasSaturated)).isTrue();
+
+        clock.advanceMs(StuckShardDetector.OVERLOAD_GRACE_MS - 1);
+        assertThat(timed.allowsHeartbeat(true)).isEqualTo(wasSaturated);
+        clock.advanceMs(1);
+        assertThat(timed.allowsHeartbeat(true)).isFalse();
     }
 
     private static void drain(EventLoopShard shard) {

@@ -195,7 +195,7 @@ public final class IsrTracker {
             return;
         long nowMs = context.nowMs();
         follower.speed().sent(responseBytes, requestedBytes, nowMs);
-        context.transfers().sent(follower, responseBytes, nowMs);
+        context.transfers().sent(follower, responseBytes, context.window().isSaturated(), nowMs);
     }
 
     /** Records that other partitions have filled a follower's response. It waits for its turn, and is not silent. */

@@ -18,6 +18,9 @@ final class TransferTimes {
     /** A transfer may take this many times as long as earlier ones, since other connections may have become busy. */
     private static final int SLOWDOWN = 8;
 
+    /** A load that saturates replication can also block the follower's writes to its disk for seconds. */
+    private static final int SATURATED_STALLS = 3;
+
     private final ReplicationLimits limits;
     private final Map<Integer, Long> dueMs = new HashMap<>();
 
@@ -25,11 +28,13 @@ final class TransferTimes {
         this.limits = limits;
     }
 
-    void sent(ReplicaProgress follower, int responseBytes, long nowMs) {
+    /** @param isSaturated whether writers are held back already, and so not because this follower hangs */
+    void sent(ReplicaProgress follower, int responseBytes, boolean isSaturated, long nowMs) {
         if (responseBytes <= SMALL_RESPONSE_BYTES)
             return;
         long slowestMs = responseBytes / MIN_BYTES_PER_MS;
-        long usualMs = Math.min(slowestMs, limits.stallMs() - limits.quickLagMs());
+        long usualMs = isSaturated ? SATURATED_STALLS * limits.stallMs()
+ : Math.min(slowestMs, limits.stallMs() - limits.quickLagMs());
         // Unless the follower is known to be fast, all shards may be sending as much over the slowest link.
         long sharedMs = Math.min(slowestMs * limits.shards(),
                 (long) (SLOWDOWN * follower.speed().expectedMs(responseBytes)));

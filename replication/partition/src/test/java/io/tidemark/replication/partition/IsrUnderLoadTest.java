@@ -130,6 +130,16 @@ class IsrUnderLoadTest {
         assertThat(it.isLeaderStale).isTrue();
     }
 
+    @Test
+    void followerHasTimeForABlockedWriteUnderOverload() {
+        it.lead(1, 1, 2, 3);
+        for (int i = 0; i < 10; i++)
+            new TestWrite(it.partition, 1, 1_000_000).admit(it);
+        it.followerFetches(2, it.log.logEndOffset(), 1);
+        it.run(() -> it.partition.sentToFollower(3, MIB, MIB));
+        assertBroker3LeavesAfter(8_000, () -> {});
+    }
+
     private void assertBroker3LeavesAfter(int ms, Runnable meanwhile) {
         for (int passed = 0; passed < ms; passed += 100) {
             assertThat(it.proposed).isEmpty();

@@ -1,6 +1,5 @@
 package io.tidemark.broker.replica;
 
-import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.CompactionKeys;
@@ -23,6 +22,7 @@ import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -161,7 +161,7 @@ public final class ReplicaHost {
                         new AlterPartitionSender(shard, brokerId, dependencies.cache()::ownBrokerEpoch,
                                 dependencies.proposals()),
                         dependencies.cache(), dependencies.fetches().apply(index), limits(), throttles)
-.with(slowBrokers)
+                        .with(slowBrokers)
                         .with(dependencies.repairs().apply(index), dependencies.damages()),
                 index);
         return new ShardReplicas(dependencies.store(), queues, context,

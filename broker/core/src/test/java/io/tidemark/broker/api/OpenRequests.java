@@ -9,7 +9,8 @@ public final class OpenRequests implements RequestFilter {
     private final AtomicInteger open = new AtomicInteger();
 
     private record CountingResponder<R extends ApiMessage>(Responder<R> responder, AtomicInteger open)
-            implements Responder<R> {
+            implements
+                Responder<R> {
         @Override
         public void respond(R response) {
             responder.respond(response);

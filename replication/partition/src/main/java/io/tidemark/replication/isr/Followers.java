@@ -66,7 +66,8 @@ final class Followers {
     /** Returns whether a member copies much faster than a follower. */
     boolean isSlow(ReplicaProgress follower, BrokerIds isr, long nowMs) {
         for (ReplicaProgress other : all) {
-            if (other.brokerId() != follower.brokerId() && isr.contains(other.brokerId()) && follower.speed().isSlowBeside(other.speed(), nowMs))
+            if (other.brokerId() != follower.brokerId() && isr.contains(other.brokerId())
+                    && follower.speed().isSlowBeside(other.speed(), nowMs))
                 return true;
         }
         return false;

@@ -16,17 +16,20 @@ import io.tidemark.replication.replica.ReplicationLimits;
  * @param window what the leaders may append beyond their own windows
  */
 public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
-        IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, SilenceAllowance silence, TransferTimes transfers,
+        IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, SilenceAllowance silence,
+        TransferTimes transfers,
         SharedWindow window) {
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
-                new SlowBrokers(limits), new SilenceAllowance(limits), new TransferTimes(limits), new SharedWindow(shard, clock, limits));
+                new SlowBrokers(limits), new SilenceAllowance(limits), new TransferTimes(limits),
+                new SharedWindow(shard, clock, limits));
     }
 
     /** Returns this context with the slow brokers that all shards have found. */
     public IsrContext with(SlowBrokers ofAllShards) {
-        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, ofAllShards, silence, transfers,
+        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, ofAllShards, silence,
+                transfers,
                 window);
     }
 

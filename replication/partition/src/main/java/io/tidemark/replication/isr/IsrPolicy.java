@@ -1,12 +1,12 @@
 package io.tidemark.replication.isr;
 
-import java.util.function.BooleanSupplier;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.ReplicationLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +38,9 @@ final class IsrPolicy {
     private final boolean isNewPartition;
     private final BooleanSupplier isUnderMinIsr;
 
-    IsrPolicy(IsrContext context, LocalReplica local, Followers followers, long epochStartOffset, boolean isNewPartition,
- BooleanSupplier isUnderMinIsr) {
+    IsrPolicy(IsrContext context, LocalReplica local, Followers followers, long epochStartOffset,
+            boolean isNewPartition,
+            BooleanSupplier isUnderMinIsr) {
         this.context = context;
         this.local = local;
         this.followers = followers;
@@ -114,7 +115,8 @@ final class IsrPolicy {
             if (silent == null)
                 break;
             long silentMs = nowMs - Math.max(silent.lastSeenMs(), sinceMs);
-            if (silentMs < context.silence().allowedMs(silent, isNewPartition, nowMs) && !isKnownSilent(silent))
+            if (silentMs < context.silence().allowedMs(silent, isNewPartition, nowMs)
+                    && !isKnownSilent(silent))
                 break;
             if (!context.cluster().haveControllersAnsweredSince(silent.lastSeenMs()))
                 break;
@@ -179,7 +181,8 @@ final class IsrPolicy {
     private boolean mayJoinOnceCaughtUp(ReplicaProgress follower) {
         return follower.logStartOffset() >= local.log().logStartOffset()
                 && context.cluster().mayJoinIsr(follower.brokerId(), follower.brokerEpoch())
- && (!context.slowBrokers().contains(follower.brokerId(), context.nowMs()) || isUnderMinIsr.getAsBoolean());
+                && (!context.slowBrokers().contains(follower.brokerId(), context.nowMs())
+                        || isUnderMinIsr.getAsBoolean());
     }
 
     /**

@@ -48,7 +48,8 @@ public final class IsrTracker {
         this.local = local;
         this.listener = listener;
         this.registration = registration;
-        this.policy = new IsrPolicy(context, local, followers, epochStartOffset, registration.leaderEpoch() == 0, this::isUnderMinIsr);
+        this.policy = new IsrPolicy(context, local, followers, epochStartOffset,
+                registration.leaderEpoch() == 0, this::isUnderMinIsr);
         this.negotiation = new IsrNegotiation(context, local.id(), followers, listener);
         this.staleLeaderCheck = new StaleLeaderCheck(context, local.id(), followers, negotiation);
         this.highWatermark = new HighWatermark(context, local, followers, policy, negotiation);

@@ -1,11 +1,11 @@
 package io.tidemark.replication.isr;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.Shard;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Brokers that have kept a produce request waiting for too long, in any partition of the shard, and that have fetched
@@ -43,7 +43,8 @@ final class SilentBrokers {
         if (silent.contains(brokerId))
             return;
         silent = silent.plus(brokerId);
-        LOG.info("Broker {} has stopped fetching from {}; removing it from the ISRs whose writers wait", brokerId, shard);
+        LOG.info("Broker {} has stopped fetching from {}; removing it from the ISRs whose writers wait",
+                brokerId, shard);
         shard.execute(() -> leaders.forEach(IsrTracker.Listener::checkSilentFollowers));
         shard.schedule(replicaLagTimeMaxMs, () -> markActive(brokerId));
     }

@@ -1,8 +1,8 @@
 package io.tidemark.replication.isr;
 
-import java.util.concurrent.ConcurrentSkipListMap;
 import io.tidemark.replication.replica.ReplicationLimits;
 import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The brokers whose slow copying keeps writers waiting. They are judged by all partitions of this broker together:
@@ -25,7 +25,8 @@ public final class SlowBrokers {
     /** Records that writers of a partition wait for a broker now, while another member copies much faster. */
     void markDelaying(int brokerId, long nowMs) {
         delays.merge(brokerId, new Delays(nowMs, nowMs),
-                (known, first) -> nowMs - known.lastMs <= maxGapMs(known) ? new Delays(known.firstMs, nowMs) : first);
+                (known, first) -> nowMs - known.lastMs <= maxGapMs(known) ? new Delays(known.firstMs, nowMs)
+                        : first);
     }
 
     /** The longer the delays have lasted, the longer their writers may also be waiting for another leader. */

@@ -34,7 +34,7 @@ final class TransferTimes {
             return;
         long slowestMs = responseBytes / MIN_BYTES_PER_MS;
         long usualMs = isSaturated ? SATURATED_STALLS * limits.stallMs()
- : Math.min(slowestMs, limits.stallMs() - limits.quickLagMs());
+                : Math.min(slowestMs, limits.stallMs() - limits.quickLagMs());
         // Unless the follower is known to be fast, all shards may be sending as much over the slowest link.
         long sharedMs = Math.min(slowestMs * limits.shards(),
                 (long) (SLOWDOWN * follower.speed().expectedMs(responseBytes)));

@@ -1,10 +1,10 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.isr.IsrContext;
+import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.repair.DamageListener;

@@ -105,7 +105,8 @@ class IsrUnderLoadTest {
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
         it.followerFetches(2, 1, 1);
         assertBroker3LeavesAfter(2_500, () -> other.fetch(
-                new PartitionFetch(new FetchReader.Follower(3, 30, 0), 0, 1, PartitionFetch.NO_EPOCH, MIB), true));
+                new PartitionFetch(new FetchReader.Follower(3, 30, 0), 0, 1, PartitionFetch.NO_EPOCH, MIB),
+                true));
     }
 
     @Test

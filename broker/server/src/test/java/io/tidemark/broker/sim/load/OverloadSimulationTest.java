@@ -42,7 +42,7 @@ class OverloadSimulationTest {
     @Test
     void slowFollowerLeavesAllOfManyPartitions() {
         for (long seed : new long[] {11, 12, 28})
- new OverloadScenario.SlowFollower().accept(seed);
+            new OverloadScenario.SlowFollower().accept(seed);
     }
 
     @Test

@@ -91,7 +91,7 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
     }
 
     int bulkBytes() {
-        return Math.min(BULK_BYTES, maxPartitionBytes);
+        return Math.min(BULK_BYTES, growth.partitionBytes());
     }
 
     /** Returns the backoff after this many consecutive failures, from 1. */

@@ -205,6 +205,26 @@ public final class BallastDisk implements Disk {
         }
 
         @Override
+        public void writeBack(long position, long length) throws IOException {
+            file.writeBack(position, length);
+        }
+
+        @Override
+        public long cachedBytes(long position, long length) throws IOException {
+            return file.cachedBytes(position, length);
+        }
+
+        @Override
+        public void evict(long position, long length) throws IOException {
+            file.evict(position, length);
+        }
+
+        @Override
+        public void disableReadAhead() throws IOException {
+            file.disableReadAhead();
+        }
+
+        @Override
         public void close() throws IOException {
             file.close();
         }

@@ -12,6 +12,9 @@ import java.nio.channels.WritableByteChannel;
  * ({@link java.nio.channels.NonWritableChannelException}).
  */
 public interface DiskFile extends AutoCloseable {
+    /** The result of {@link #cachedBytes} on a system that does not tell. */
+    long UNKNOWN = -1;
+
     /** The file of the operating system or the simulation; another one than this if this only adds to it. */
     default DiskFile source() {
         return this;
@@ -61,6 +64,27 @@ public interface DiskFile extends AutoCloseable {
      * though reads still return them.
      */
     void force() throws IOException;
+
+    /**
+     * Writes the dirty pages of a range to the disk and waits for that, where the system can (sync_file_range). It makes
+     * nothing durable. A failure counts as one of {@link #force}, which will not report it again. Safe on any thread
+     * that keeps the file open meanwhile, like the other methods for the page cache.
+     */
+    default void writeBack(long position, long length) throws IOException {}
+
+    /**
+     * Returns how many bytes at the beginning of a range are in the page cache, or {@link #UNKNOWN}. It never waits for
+     * the disk. Bytes beyond the end of the file may count as missing.
+     */
+    default long cachedBytes(long position, long length) throws IOException {
+        return length;
+    }
+
+    /** Removes the clean pages that lie wholly in a range from the page cache, where the system can. May block. */
+    default void evict(long position, long length) throws IOException {}
+
+    /** Makes reads through this open file load only what they ask for, where the system can. */
+    default void disableReadAhead() throws IOException {}
 
     @Override
     void close() throws IOException;

@@ -2,6 +2,7 @@ package io.tidemark.common.port;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 
@@ -13,7 +14,12 @@ public final class OsDiskFile implements DiskFile {
      */
     private static final int MAX_COPIED_BYTES = 1 << 20;
 
+    private static final int NOT_LOOKED_UP = -2;
+
     private final FileChannel channel;
+
+    /** Looked up on first use, since most files never need it. */
+    private volatile int descriptor = NOT_LOOKED_UP;
 
     /**
      * With {@link Disk.Mode#APPEND} the channel's own position stays at the end of the file: it is set here and after a
@@ -92,6 +98,39 @@ public final class OsDiskFile implements DiskFile {
     @Override
     public void force() throws IOException {
         channel.force(false);
+    }
+
+    @Override
+    public void writeBack(long position, long length) throws IOException {
+        if (hasDescriptor() && length > 0)
+            PageCache.writeBack(descriptor, position, length);
+    }
+
+    @Override
+    public long cachedBytes(long position, long length) throws IOException {
+        if (!hasDescriptor())
+            return UNKNOWN;
+        return length == 0 ? 0 : PageCache.cachedBytes(descriptor, position, length);
+    }
+
+    @Override
+    public void evict(long position, long length) throws IOException {
+        if (hasDescriptor() && length > 0)
+            PageCache.advise(descriptor, position, length, PageCache.FADV_DONTNEED);
+    }
+
+    @Override
+    public void disableReadAhead() throws IOException {
+        if (hasDescriptor())
+            PageCache.advise(descriptor, 0, 0, PageCache.FADV_RANDOM);
+    }
+
+    private boolean hasDescriptor() throws ClosedChannelException {
+        if (!channel.isOpen())
+            throw new ClosedChannelException();
+        if (descriptor == NOT_LOOKED_UP)
+            descriptor = PageCache.descriptorOf(channel);
+        return descriptor != PageCache.NO_DESCRIPTOR;
     }
 
     @Override

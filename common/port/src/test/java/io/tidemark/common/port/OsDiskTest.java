@@ -1,6 +1,7 @@
 package io.tidemark.common.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -11,8 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class OsDiskTest {
@@ -40,6 +44,23 @@ final class OsDiskTest {
         Path link = Files.createSymbolicLink(directory.resolve("link"), directory);
         assertThat(OsDisk.INSTANCE.identity(link.resolve("renamed"))).isEqualTo(identity);
         assertThat(OsDisk.INSTANCE.identity(copy)).isNotEqualTo(identity);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void pagesThatWereWrittenBackCanBeEvictedAndAreCachedAgainByARead() throws IOException {
+        assumeTrue(Set.of("ext4", "xfs").contains(Files.getFileStore(directory).type()));
+        int half = 4 << 20;
+        try (DiskFile file = new BallastDisk(OsDisk.INSTANCE).open(directory.resolve("file"), Disk.Mode.APPEND)) {
+            file.append(ByteBuffer.allocate(2 * half));
+            assertThat(file.cachedBytes(7, half)).isEqualTo(half);
+            file.writeBack(half, half);
+            file.evict(half, half);
+            assertThat(file.cachedBytes(7, half)).isEqualTo(half - 7);
+            file.disableReadAhead();
+            file.read(ByteBuffer.allocate(1 << 16), half);
+            assertThat(file.cachedBytes(half, half)).isEqualTo(1 << 16);
+        }
     }
 
     @Test

@@ -85,7 +85,7 @@ final class LeaderFetcher {
     private final Set<PartitionKey> ready = new LinkedHashSet<>();
     private final Set<PartitionKey> toForget = new LinkedHashSet<>();
 
-    /** Throttled partitions; all of them are retried at the same time. */
+    /** Throttled partitions; all of them are retried when the first one is due. */
     private final Set<PartitionKey> throttled = new LinkedHashSet<>();
     private final FollowerFetchSession session = new FollowerFetchSession();
     private @Nullable RequestLink link;
@@ -95,7 +95,7 @@ final class LeaderFetcher {
     private boolean isInFlight;
     private boolean hasNudged;
     private boolean isSendScheduled;
-    private boolean isResumeScheduled;
+    private long resumeMs = Long.MAX_VALUE;
     private boolean isClosed;
 
     /** Whether the leader refuses this broker for lack of a right; logged once, until it no longer does. */
@@ -303,14 +303,17 @@ final class LeaderFetcher {
     private void suspend(Followed each, long ms) {
         toForget.add(each.key);
         throttled.add(each.key);
-        if (isResumeScheduled)
+        long dueMs = context.clock().monotonicMs() + ms;
+        if (dueMs >= resumeMs)
             return;
-        isResumeScheduled = true;
-        context.shard().schedule(ms, this::resumeThrottled);
+        resumeMs = dueMs;
+        context.shard().schedule(ms, () -> resumeThrottled(dueMs));
     }
 
-    private void resumeThrottled() {
-        isResumeScheduled = false;
+    private void resumeThrottled(long dueMs) {
+        if (dueMs != resumeMs)
+            return;
+        resumeMs = Long.MAX_VALUE;
         ready.addAll(throttled);
         throttled.clear();
         if (!ready.isEmpty())

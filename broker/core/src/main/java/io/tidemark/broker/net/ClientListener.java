@@ -16,6 +16,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.admission.AcceptedChannels;
 import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.admission.RefusedChannels;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,7 @@ public final class ClientListener implements AutoCloseable {
     private final ConnectionQuota quota;
     private final @Nullable ConnectionReserve reserve;
     private final RefusedChannels refused = new RefusedChannels();
+    private final AcceptedChannels accepted = new AcceptedChannels();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
 
     /** The number of pauses that have not ended; accepting resumes after the last one. */
@@ -78,7 +81,7 @@ public final class ClientListener implements AutoCloseable {
      * @param backlog how many connections may wait to be accepted
      * @throws IOException if the address cannot be bound, with a sentence for the operator
      */
-    void bind(int backlog, SocketBuffers buffers) throws IOException {
+    void bind(ShardGroup acceptors, int backlog, SocketBuffers buffers) throws IOException {
         InetSocketAddress address = address();
         if (address.isUnresolved())
             throw cannotBeOpened(new UnknownHostException("unknown host " + listener.host()));
@@ -89,7 +92,9 @@ public final class ClientListener implements AutoCloseable {
         } catch (IOException e) {
             throw cannotBeOpened(e);
         }
-        ChannelFuture registered = buffers.applyTo(new ServerBootstrap()).group(shards.eventLoops())
+        ChannelFuture registered = buffers.applyTo(new ServerBootstrap())
+                .group(acceptors.eventLoops(), shards.eventLoops())
+                .handler(accepted)
                 .channel(serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, backlog)
@@ -234,6 +239,15 @@ public final class ClientListener implements AutoCloseable {
     /** Returns the number of open connections. */
     public int connectionCount() {
         return connections.size();
+    }
+
+    /** Closes all connections, also those of stuck shards, and closes new ones at once until {@link #resume}. On the acceptor. */
+    public void suspend(Predicate<EventLoopShard> isStuck) {
+        accepted.suspend(loop -> isStuck.test(shards.shardOf(loop)));
+    }
+
+    public void resume() {
+        accepted.resume();
     }
 
     /** Stops to accept connections, and releases the address; existing connections stay open. */

@@ -89,20 +89,21 @@ public final class ClientNetwork implements AutoCloseable {
      * Reserves the addresses of all listeners, or none. Connections are refused until {@link #accept}, so clients try
      * another node immediately.
      *
+     * @param acceptors accept the connections; if they are not the shards, they can refuse clients while those are stuck
      * @throws IOException if an address cannot be bound or a limit has no effect, with a sentence for the operator
      */
-    public void bind() throws IOException {
+    public void bind(ShardGroup acceptors) throws IOException {
         ConnectionLimits.requireEffective(config);
         try {
             for (Listener listener : config.listeners().ofClients()) {
                 ClientListener clientListener = new ClientListener(listener, shards, quota,
                         ConnectionReserve.forHeap(Runtime.getRuntime().maxMemory()));
                 ports.add(clientListener);
-                clientListener.bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE),
+                clientListener.bind(acceptors, config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE),
                         SocketBuffers.ofListeners(config));
             }
             if (health.isPresent())
-                health.get().bind(config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE),
+                health.get().bind(acceptors, config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE),
                         SocketBuffers.AUTOMATIC);
         } catch (IOException e) {
             close();

@@ -141,4 +141,10 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
                 && broker.rack().filter(location.rack()::equals).isPresent()
                 && broker.listener(location.listener()).isPresent();
     }
+
+    @Override
+    public boolean isLedByAnother(TopicIdPartition partition, int leaderEpoch) {
+        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
+        return known != null && known.leaderEpoch() > leaderEpoch && known.leader() != node.nodeId();
+    }
 }

@@ -43,6 +43,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -95,6 +96,7 @@ public final class ReplicaHost {
     private final List<ShardReplicas> shards = new ArrayList<>();
     private final ReplicationThrottles throttles;
     private final SlowBrokers slowBrokers;
+    private final AtomicBoolean isCheckpointing = new AtomicBoolean();
     /** Most topics have equal configs, and share one object. */
     private LogConfig lastLogConfig = LogConfig.DEFAULT;
 
@@ -146,11 +148,6 @@ public final class ReplicaHost {
 
     private static long rate(double bytesPerSecond) {
         return Math.max(0, (long) bytesPerSecond);
-    }
-
-    /** Returns whether any leader has held back a write in the last few seconds. Safe on any thread. */
-    public boolean isSaturated() {
-        return shards().stream().anyMatch(ShardReplicas::isSaturated);
     }
 
     private ShardReplicas onShard(int index) {
@@ -429,7 +426,18 @@ public final class ReplicaHost {
 
     private void checkpoint() {
         if (!dependencies.store().isCheckpointed())
-            inBackground(dependencies.store()::checkpoint);
+            inBackground(this::writeCheckpoints);
+    }
+
+    /** One at a time, or a directory that hangs would take another I/O thread with each interval. */
+    private void writeCheckpoints() {
+        if (!isCheckpointing.compareAndSet(false, true))
+            return;
+        try {
+            dependencies.store().checkpoint();
+        } finally {
+            isCheckpointing.set(false);
+        }
     }
 
     /** Runs a write that may be delayed or dropped. */

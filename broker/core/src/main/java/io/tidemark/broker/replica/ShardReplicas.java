@@ -143,10 +143,6 @@ public final class ShardReplicas {
         };
     }
 
-    boolean isSaturated() {
-        return context.isr().window().isSaturated();
-    }
-
     /** Returns the counts of what goes through the partitions. */
     public ShardTraffic traffic() {
         shard.requireOwner(this);

@@ -159,7 +159,7 @@ public final class TestBroker implements AutoCloseable {
                         NodeAuthentication.load(config, () -> images.get().access(), SystemClock.INSTANCE),
                         io, new RefusalLog(shards.shard(0), SystemClock.INSTANCE)),
                 budgets.of(StateKind.CONNECTIONS));
-        network.bind();
+        network.bind(shards);
         ApiRouter router = new ApiRouter(SELF, handlers(feature, random),
                 List.of(requests, new BrokerRecognition(_ -> areClientsBrokers)
                         .andThen(quotas.filter(_ -> areClientsBrokers))),

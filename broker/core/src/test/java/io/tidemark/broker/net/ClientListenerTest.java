@@ -34,7 +34,7 @@ class ClientListenerTest {
     @Test
     void connectionIsRefusedBeforeTheListenerAccepts() throws Exception {
         try (ClientListener clientListener = port(0)) {
-            clientListener.bind(BACKLOG, SocketBuffers.AUTOMATIC);
+            clientListener.bind(shards, BACKLOG, SocketBuffers.AUTOMATIC);
             assertThat(clientListener.listener().port()).isPositive();
             assertThatThrownBy(() -> new RawClient(clientListener.listener().port()))
                     .isInstanceOf(ConnectException.class);
@@ -44,9 +44,9 @@ class ClientListenerTest {
     @Test
     void addressInUseIsReportedByBind() throws Exception {
         try (ClientListener first = port(0)) {
-            first.bind(BACKLOG, SocketBuffers.AUTOMATIC);
+            first.bind(shards, BACKLOG, SocketBuffers.AUTOMATIC);
             try (ClientListener second = port(first.listener().port())) {
-                assertThatThrownBy(() -> second.bind(BACKLOG, SocketBuffers.AUTOMATIC))
+                assertThatThrownBy(() -> second.bind(shards, BACKLOG, SocketBuffers.AUTOMATIC))
                         .isInstanceOf(IOException.class)
                         .hasMessageContainingAll("Failed to bind listener",
                                 "stop the process that uses the port");
@@ -54,7 +54,7 @@ class ClientListenerTest {
         }
         try (ServerSocket other = new ServerSocket(0);
                 ClientListener clientListener = port(other.getLocalPort())) {
-            assertThatThrownBy(() -> clientListener.bind(BACKLOG, SocketBuffers.AUTOMATIC))
+            assertThatThrownBy(() -> clientListener.bind(shards, BACKLOG, SocketBuffers.AUTOMATIC))
                     .isInstanceOf(IOException.class);
         }
     }
@@ -70,9 +70,10 @@ class ClientListenerTest {
         }
         for (int start = 1; start <= 2; start++) {
             try (ClientListener again = port(oldPort); ClientListener other = port(oldPort)) {
-                again.bind(BACKLOG, SocketBuffers.AUTOMATIC);
+                again.bind(shards, BACKLOG, SocketBuffers.AUTOMATIC);
                 assertThatThrownBy(() -> new RawClient(oldPort)).isInstanceOf(ConnectException.class);
-                assertThatThrownBy(() -> other.bind(BACKLOG, SocketBuffers.AUTOMATIC)).as("start %s", start)
+                assertThatThrownBy(() -> other.bind(shards, BACKLOG, SocketBuffers.AUTOMATIC))
+                        .as("start %s", start)
                         .isInstanceOf(IOException.class);
             }
         }

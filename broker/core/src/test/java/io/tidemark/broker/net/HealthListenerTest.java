@@ -73,7 +73,7 @@ class HealthListenerTest {
                         NodeAuthentication.load(config, ClusterImage.EMPTY::access, SystemClock.INSTANCE),
                         handshakes, new RefusalLog(shards.shard(0), SystemClock.INSTANCE, requests::add)),
                 MemoryBudget.unlimited())) {
-            network.bind();
+            network.bind(shards);
             network.accept(TestVersions.STABLE, node, ApiVersionsResponseData::new);
             assertThat(network.listeners()).hasSize(1);
 

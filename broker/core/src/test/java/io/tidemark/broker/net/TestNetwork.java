@@ -127,7 +127,7 @@ final class TestNetwork implements AutoCloseable {
         quota = new ConnectionQuota(limits(maxConnections, Integer.MAX_VALUE), addressQuotas,
                 MemoryBudget.unlimited(), clock);
         clientListener = new ClientListener(listenerConfig, shards, quota);
-        clientListener.bind(50, SocketBuffers.ofListeners(config));
+        clientListener.bind(shards, 50, SocketBuffers.ofListeners(config));
         clientListener.accept(context);
     }
 

@@ -3,10 +3,15 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
+import io.tidemark.common.config.key.ThreadKeys;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ProcessFiles;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StateKind;
+import io.tidemark.common.port.write.PacedDisk;
+import io.tidemark.common.port.write.WriteLimits;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
@@ -51,25 +56,29 @@ final class BrokerLogs {
         return "";
     }
 
-    /** @param shards how many shards own the partitions */
-    static LogStore open(NodeConfig config, NodeEnvironment environment, int shards, MemoryBudgets budgets,
+    /** @param shards those that own the partitions */
+    static LogStore open(NodeConfig config, NodeEnvironment environment, List<? extends Shard> shards,
+            MemoryBudgets budgets,
             String clusterId)
             throws NodeStartException {
         int maxOpen = maxOpenSegments(ProcessFiles.maxOpenFiles(),
-                budgets.of(StateKind.PARTITIONS).limitBytes(), shards);
+                budgets.of(StateKind.PARTITIONS).limitBytes(), shards.size());
+        PacedDisk disk = pacedDisk(config, environment, shards);
         ProducerBudget producers = new ProducerBudget(budgets.of(StateKind.PRODUCERS));
         LogConfig untilAssigned = LogConfig.DEFAULT
                 .withProducerIdExpirationMs(StoredProducerExpiration.readMs(config, environment.disk()));
-        List<LogEnvironment> owners = Stream.generate(() -> ofShard(environment, maxOpen, producers))
-                .limit(shards)
+        List<LogEnvironment> owners = Stream.generate(() -> ofShard(environment, disk, maxOpen, producers))
+                .limit(shards.size())
                 .toList();
-        LogStore.Setup setup = new LogStore.Setup(environment.disk(), environment.clock(),
+        LogStore.Setup setup = new LogStore.Setup(disk, environment.clock(),
                 environment.randomness(), environment.faults(),
                 partition -> owners.get(ReplicaHost.shardOf(partition, owners.size())),
                 _ -> untilAssigned, config.get(LogKeys.NUM_RECOVERY_THREADS_PER_DATA_DIR),
                 environment.stop());
         try {
-            return LogStore.open(setup, config.logDirs(), config.nodeId(), clusterId);
+            LogStore store = LogStore.open(setup, config.logDirs(), config.nodeId(), clusterId);
+            store.directories().forEach(each -> each.paceBy(disk.writesTo(each.path())));
+            return store;
         } catch (LogDirectoryRefusedException e) {
             throw new NodeStartException(Stream.concat(Stream.of(String.valueOf(e.getMessage())),
                     Stream.of(e.getSuppressed())
@@ -87,9 +96,17 @@ final class BrokerLogs {
                 MIN_OPEN_SEGMENTS_PER_SHARD, Integer.MAX_VALUE);
     }
 
-    private static LogEnvironment ofShard(NodeEnvironment environment, int maxOpenSegments,
+    private static LogEnvironment ofShard(NodeEnvironment environment, Disk disk, int maxOpenSegments,
             ProducerBudget producers) {
-        return new LogEnvironment(environment.disk(), environment.clock(), environment.randomness(),
+        return new LogEnvironment(disk, environment.clock(), environment.randomness(),
                 environment.faults(), maxOpenSegments, producers);
+    }
+
+    private static PacedDisk pacedDisk(NodeConfig config, NodeEnvironment environment,
+            List<? extends Shard> shards) {
+        WriteLimits limits = WriteLimits.of(config.get(LogKeys.LOG_DIR_MAX_DIRTY_BYTES),
+                config.logDirs().size(), shards.size(), config.get(ThreadKeys.NUM_DISK_THREADS));
+        return new PacedDisk(environment.disk(), config.logDirs(), shards, limits, environment.clock(),
+                environment.faults());
     }
 }

@@ -22,7 +22,6 @@ import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
-import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.EventLoopShard;
@@ -101,6 +100,7 @@ final class BrokerNode {
     private volatile @Nullable LogStore store;
     private volatile @Nullable ControllerClient client;
     private volatile @Nullable BrokerServices services;
+    private volatile @Nullable StallMonitor stalls;
     private volatile @Nullable HttpListener http;
     private volatile boolean isStopping;
 
@@ -111,7 +111,7 @@ final class BrokerNode {
         FaultHandler faults = environment.faults();
         shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), faults);
         metadata = ShardGroup.start("metadata", 1, faults);
-        progress = new StuckShardDetector(shards.all(), environment.clock());
+        progress = new StuckShardDetector(shards.all(), environment.clock(), EventLoopShard::cpuNanos);
         io = new BoundedPool("io", config.get(ThreadKeys.NUM_DISK_THREADS), MAX_WAITING_IO, faults);
         workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, faults);
         handshakes = new BoundedPool("tls-handshake", shards.size(), MAX_WAITING_HANDSHAKES, faults);
@@ -151,7 +151,7 @@ final class BrokerNode {
      * are refused until the broker serves.
      */
     void bind() throws IOException {
-        network.bind();
+        network.bind(metadata);
         if (httpEndpoint == null)
             return;
         ConsoleService.check(config, security.authentication().of(httpEndpoint.securedAs().name()));
@@ -173,7 +173,7 @@ final class BrokerNode {
         String clusterId = clusterId();
         handshake.clusterId(clusterId);
         BrokerPlugins plugins = BrokerPlugins.start(config, environment, clusterId, images);
-        LogStore opened = BrokerLogs.open(config, environment, shards.size(), budgets, clusterId);
+        LogStore opened = BrokerLogs.open(config, environment, shards.all(), budgets, clusterId);
         store = opened;
         ControllerClient started = client(clusterId, opened);
         client = started;
@@ -217,7 +217,9 @@ final class BrokerNode {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.reportCapacity(reporting::replicaCapacity);
-        created.requireProgress(() -> progress.allowsHeartbeat(reporting.host().isSaturated()));
+        StallMonitor monitor = new StallMonitor(environment, progress, logs, images, network.listeners());
+        stalls = monitor;
+        created.reportStalls(monitor);
         created.balance(reporting.loadReporter());
         created.start();
     }
@@ -256,15 +258,9 @@ final class BrokerNode {
         if (isStopping && self != null && self.isFenced())
             return;
         Objects.requireNonNull(services).onDelta(delta);
-        if (isUnfenced(delta.before()) && !isUnfenced(delta.after()))
-            progress.requireDrain();
+        Objects.requireNonNull(stalls).onDelta(delta);
         // Last, since the broker begins to serve once its own image shows it unfenced.
         registration.onImage(self);
-    }
-
-    private boolean isUnfenced(ClusterImage image) {
-        BrokerImage self = image.brokers().broker(config.nodeId());
-        return self != null && !self.isFenced();
     }
 
     /** Returns a future that completes when the broker cannot continue, with a sentence that says why. */

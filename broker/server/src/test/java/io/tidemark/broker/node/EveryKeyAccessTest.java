@@ -85,7 +85,7 @@ class EveryKeyAccessTest {
         NodeConfig config = config();
         NodeEnvironment environment = new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 new SeededRandomness(1), new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest());
-        store = BrokerLogs.open(config, environment, 1, MemoryBudgets.unlimited(), "cluster");
+        store = BrokerLogs.open(config, environment, shards.all(), MemoryBudgets.unlimited(), "cluster");
         MetadataCache images = new MetadataCache(config, null);
         images.set(ClusterImage.EMPTY.replay(Events.topic(TOPIC, "secret")));
         ConnectionSecurity security = new ConnectionSecurity(BrokerTls.load(config, null).listeners(),

@@ -93,7 +93,7 @@ final class ObstructedBroker implements AutoCloseable {
                 new SeededRandomness(1), faults, LogLevels.NONE, "1.0", new StopRequest());
         MemoryBudgets budgets = new MemoryBudgets(kind -> obstacle == RequestObstacle.NO_MEMORY
                 && kind != StateKind.CONNECTIONS ? 0 : Integer.MAX_VALUE);
-        store = BrokerLogs.open(config, environment, 1, budgets, "cluster");
+        store = BrokerLogs.open(config, environment, shards.all(), budgets, "cluster");
         MetadataCache images = new MetadataCache(config, null);
         BrokerTls tls = BrokerTls.load(config, null);
         ConnectionSecurity security = new ConnectionSecurity(tls.listeners(),
@@ -101,7 +101,7 @@ final class ObstructedBroker implements AutoCloseable {
                 io, new RefusalLog(shards.shard(0), environment.clock()));
         network = new ClientNetwork(config, shards, environment.clock(), security,
                 budgets.of(StateKind.CONNECTIONS));
-        network.bind();
+        network.bind(shards);
         services = new BrokerServices(
                 new NodeContext(config, environment, shards, shards.shard(0), store, this::runOnIo, io,
                         images,

@@ -4,18 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.SystemClock;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SimulatedClock;
-import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
 class StuckShardDetectorTest {
@@ -25,7 +22,10 @@ class StuckShardDetectorTest {
     final LoggedLines log = new LoggedLines(StuckShardDetector.class);
 
     private final ShardGroup shards = ShardGroup.start(2, new FailingFaultHandler());
-    private final StuckShardDetector detector = new StuckShardDetector(shards.all(), SystemClock.INSTANCE);
+    private final SimulatedClock clock = new SimulatedClock();
+    private final AtomicLong cpuNanos = new AtomicLong();
+    private final StuckShardDetector detector = new StuckShardDetector(shards.all(), clock,
+            _ -> cpuNanos.get());
     private final Semaphore begun = new Semaphore(0);
     private final Semaphore mayEnd = new Semaphore(0);
 
@@ -35,83 +35,71 @@ class StuckShardDetectorTest {
         assertThat(shards.close(10_000)).isTrue();
     }
 
+    private void blockSecondShard() {
+        for (int task = 0; task < TASKS; task++) {
+            shards.shard(1).execute(() -> {
+                begun.release();
+                mayEnd.acquireUninterruptibly();
+            });
+        }
+    }
+
+    private long stuckMsAfter(long ms) {
+        drain(shards.shard(0));
+        clock.advanceMs(ms);
+        return detector.check();
+    }
+
     @Test
     void idleShardsMakeProgress() {
         for (int round = 0; round < 3; round++) {
-            assertThat(detector.checkProgress()).isTrue();
-            shards.all().forEach(StuckShardDetectorTest::drain);
+            assertThat(stuckMsAfter(500)).isZero();
+            drain(shards.shard(1));
         }
     }
 
     @Test
     void aShardMakesProgressWithEachTaskHoweverLongItsQueue() {
-        for (int task = 0; task < TASKS; task++) {
-            shards.shard(1).execute(() -> {
-                begun.release();
-                mayEnd.acquireUninterruptibly();
-            });
-        }
+        blockSecondShard();
         for (int task = 0; task < TASKS; task++) {
             begun.acquireUninterruptibly();
-            assertThat(detector.checkProgress()).as("a task has ended").isTrue();
-            drain(shards.shard(0));
-            assertThat(detector.checkProgress()).as("the second shard is stuck").isFalse();
+            assertThat(stuckMsAfter(500)).as("a task has ended").isZero();
+            assertThat(stuckMsAfter(500)).isEqualTo(500);
+            assertThat(shards.all()).filteredOn(detector::isStuck).containsExactly(shards.shard(1));
             mayEnd.release();
         }
     }
 
     @Test
-    void afterAFencingOnlyAnEmptiedQueueIsProgress() {
-        for (int task = 0; task < TASKS; task++) {
-            shards.shard(1).execute(() -> {
-                begun.release();
-                mayEnd.acquireUninterruptibly();
-            });
-        }
-        detector.requireDrain();
-        drain(shards.shard(0));
+    void onlyAnEmptiedQueueIsDrained() {
+        blockSecondShard();
+        Semaphore drained = new Semaphore(0);
+        detector.whenDrained(drained::release);
         for (int task = 0; task < TASKS; task++) {
             begun.acquireUninterruptibly();
-            assertThat(detector.checkProgress()).isFalse();
+            assertThat(drained.availablePermits()).isZero();
             mayEnd.release();
         }
-        drain(shards.shard(1));
-        assertThat(detector.checkProgress()).isTrue();
+        drained.acquireUninterruptibly();
     }
 
     @Test
     void theWarningNamesThePlaceInOneLineSinceTheLogReplacesLineBreaks() {
-        SimulatedClock clock = new SimulatedClock();
-        StuckShardDetector timed = new StuckShardDetector(List.of(shards.shard(0)), clock);
-        timed.checkProgress();
-        shards.shard(0).execute(() -> {
-            begun.release();
-            mayEnd.acquireUninterruptibly();
-        });
+        blockSecondShard();
         begun.acquireUninterruptibly();
-        timed.checkProgress();
-        clock.advanceMs(StuckShardDetector.WARN_AFTER_MS);
-
-        assertThat(timed.checkProgress()).isFalse();
+        for (int check = 0; check < 3; check++)
+            stuckMsAfter(StuckShardDetector.WARN_AFTER_MS);
         assertThat(log.messages()).singleElement().asString().hasLineCount(1).contains(getClass().getName());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aStuckShardIsToleratedForAWhileOnlyIfWritersWereHeldBackBefore(boolean wasSaturated) {
-        SimulatedClock clock = new SimulatedClock();
-        StuckShardDetector timed = new StuckShardDetector(List.of(shards.shard(0)), clock);
-        shards.shard(0).execute(() -> {
-            begun.release();
-            mayEnd.acquireUninterruptibly();
-        });
+    @Test
+    void aTaskThatUsesTheCpuIsStuckOnlyAfterALongTime() {
+        blockSecondShard();
         begun.acquireUninterruptibly();
-        assertThat(timed.allowsHeartbeat(wasSaturated)).isTrue();
-
-        clock.advanceMs(StuckShardDetector.OVERLOAD_GRACE_MS - 1);
-        assertThat(timed.allowsHeartbeat(true)).isEqualTo(wasSaturated);
-        clock.advanceMs(1);
-        assertThat(timed.allowsHeartbeat(true)).isFalse();
+        for (long ms = 0; ms <= StuckShardDetector.MAX_TASK_MS; ms += 500) {
+            cpuNanos.incrementAndGet();
+            assertThat(stuckMsAfter(500)).isEqualTo(ms < StuckShardDetector.MAX_TASK_MS ? 0 : 500);
+        }
     }
 
     private static void drain(EventLoopShard shard) {

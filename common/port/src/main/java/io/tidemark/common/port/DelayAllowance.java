@@ -12,8 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class DelayAllowance {
     private static final int HEADROOM = 2;
 
-    private record Peak(int allowanceMs, long atMs) {
-    }
+    private record Peak(int allowanceMs, long atMs) {}
 
     private final Clock clock;
     private final int maxMs;
@@ -46,6 +45,11 @@ public final class DelayAllowance {
     /** Returns the current allowance in milliseconds, between zero and the bound. */
     public int allowanceMs() {
         return decayedMs(peak.get(), clock.monotonicMs());
+    }
+
+    /** Returns the delay that the current allowance stands for. */
+    public int recentDelayMs() {
+        return allowanceMs() / HEADROOM;
     }
 
     /** Uses {@link StrictMath}, so that a simulation has the same history on every machine. */

@@ -2,6 +2,8 @@ package io.tidemark.common.port;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,6 +54,12 @@ public final class EventLoopShard implements Shard {
     /** The event loop, for registering connections. */
     public EventLoop eventLoop() {
         return eventLoop;
+    }
+
+    /** Returns the CPU time of a thread, or -1 if it is unknown. */
+    public static long cpuNanos(Thread thread) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        return threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.threadId()) : -1;
     }
 
     /** Returns how many tasks and timers have run. Safe on any thread. */

@@ -51,7 +51,8 @@ final class OsDiskTest {
     void pagesThatWereWrittenBackCanBeEvictedAndAreCachedAgainByARead() throws IOException {
         assumeTrue(Set.of("ext4", "xfs").contains(Files.getFileStore(directory).type()));
         int half = 4 << 20;
-        try (DiskFile file = new BallastDisk(OsDisk.INSTANCE).open(directory.resolve("file"), Disk.Mode.APPEND)) {
+        try (DiskFile file = new BallastDisk(OsDisk.INSTANCE).open(directory.resolve("file"),
+                Disk.Mode.APPEND)) {
             file.append(ByteBuffer.allocate(2 * half));
             assertThat(file.cachedBytes(7, half)).isEqualTo(half);
             file.writeBack(half, half);

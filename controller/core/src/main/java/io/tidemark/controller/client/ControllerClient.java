@@ -9,7 +9,6 @@ import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.identity.BootstrapSearch;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -67,14 +66,10 @@ public final class ControllerClient {
         session.reportCapacity(replicas);
     }
 
-    /**
-     * Sends heartbeats only while the broker makes progress; to be called before {@link #start}.
-     *
-     * @param hasProgressed whether it has since this last returned true
-     */
-    public void requireProgress(BooleanSupplier hasProgressed) {
+    /** Reports with each heartbeat how well the broker works; to be called before {@link #start}. */
+    public void reportStalls(StallSource stalls) {
         shard.requireOwner(this);
-        session.requireProgress(hasProgressed);
+        session.reportStalls(stalls);
     }
 
     /** Has a clock compared with those of the other nodes; to be called before {@link #start}. */

@@ -24,7 +24,6 @@ import io.tidemark.controller.client.SessionState.WithEpoch;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -122,8 +121,8 @@ final class ControllerSession {
         replicaCapacity = () -> OptionalInt.of(replicas.getAsInt());
     }
 
-    void requireProgress(BooleanSupplier hasProgressed) {
-        heartbeats.requireProgress(hasProgressed);
+    void reportStalls(StallSource stalls) {
+        heartbeats.reportStalls(stalls);
     }
 
     /** The cluster id; empty until it is known. */

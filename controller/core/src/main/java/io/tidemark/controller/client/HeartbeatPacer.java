@@ -7,8 +7,9 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
+import io.tidemark.controller.call.StallFields;
+import io.tidemark.controller.call.StallReport;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -26,6 +27,9 @@ final class HeartbeatPacer {
     /** The minimum time between two heartbeats, in milliseconds. */
     static final int MIN_GAP_MS = 20;
 
+    /** The interval while the controller compares the brokers, since one of them has stalled. */
+    static final int COMPARISON_INTERVAL_MS = 100;
+
     /** The timeout of a heartbeat or a hello, in milliseconds. */
     static final int TIMEOUT_MS = 1_000;
 
@@ -37,7 +41,10 @@ final class HeartbeatPacer {
     private final WatchedCall call;
     private final Backoff backoff;
     private final LongConsumer scheduleNext;
-    private BooleanSupplier hasProgressed = () -> true;
+    private StallSource stalls = StallReport::getDefaultInstance;
+    /** An older controller does not. It fences a stuck broker only if its heartbeats stop. */
+    private boolean controllerReadsReports;
+    private boolean isCompared;
     private long sentNanos;
     private boolean isUrgent;
 
@@ -55,9 +62,8 @@ final class HeartbeatPacer {
         this.scheduleNext = scheduleNext;
     }
 
-    /** Holds back each heartbeat until the broker has made progress since the last one. */
-    void requireProgress(BooleanSupplier check) {
-        hasProgressed = check;
+    void reportStalls(StallSource source) {
+        stalls = source;
     }
 
     /** Sends a heartbeat, or the hello that must precede it. Only a response that can be parsed is passed on. */
@@ -66,13 +72,16 @@ final class HeartbeatPacer {
             sendHello();
             return;
         }
-        if (!hasProgressed.getAsBoolean()) {
+        StallReport report = stalls.report();
+        if (report == null || (report.getStuckMs() > 0 && !controllerReadsReports)) {
             scheduleNext.accept(MIN_GAP_MS);
             return;
         }
         isUrgent = false;
         sentNanos = clock.monotonicNanos();
-        call.send(KafkaCall.HEARTBEAT.request(request.get()), TIMEOUT_MS, outcome -> {
+        BrokerHeartbeatRequestData heartbeat = request.get();
+        StallFields.add(heartbeat, report);
+        call.send(KafkaCall.HEARTBEAT.request(heartbeat), TIMEOUT_MS, outcome -> {
             isLost = !(outcome instanceof Outcome.Answered);
             if (outcome instanceof Outcome.Answered<Message>(ForwardResponse response))
                 onResponse(response, callback);
@@ -92,8 +101,13 @@ final class HeartbeatPacer {
     private void onResponse(ForwardResponse response, Consumer<BrokerHeartbeatResponseData> callback) {
         backoff.reset();
         try {
-            callback.accept(
-                    KafkaCall.HEARTBEAT.response(response.getBody(), BrokerHeartbeatResponseData.class));
+            BrokerHeartbeatResponseData answer = KafkaCall.HEARTBEAT.response(response.getBody(),
+                    BrokerHeartbeatResponseData.class);
+            controllerReadsReports = StallFields.isAcknowledged(answer);
+            isCompared = StallFields.wantsProbe(answer);
+            if (isCompared)
+                stalls.probeDisks();
+            callback.accept(answer);
         } catch (MalformedFrame e) {
             LOG.warn("Failed to parse a heartbeat response", e);
         }
@@ -110,7 +124,8 @@ final class HeartbeatPacer {
         if (call.isUnderWay())
             return;
         long sinceMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - sentNanos);
-        scheduleNext.accept(Math.max(0, (isUrgent ? MIN_GAP_MS : intervalMs) - sinceMs));
+        long usualMs = isCompared ? Math.min(intervalMs, COMPARISON_INTERVAL_MS) : intervalMs;
+        scheduleNext.accept(Math.max(0, (isUrgent ? MIN_GAP_MS : usualMs) - sinceMs));
     }
 
     private long retryMs() {

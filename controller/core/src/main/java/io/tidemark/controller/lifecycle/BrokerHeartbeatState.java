@@ -1,6 +1,7 @@
 package io.tidemark.controller.lifecycle;
 
 import io.tidemark.controller.call.CallerConnection;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,12 @@ final class BrokerHeartbeatState {
         return connection != null || !hadContact;
     }
 
+    /** Returns the time since the last heartbeat, if that came by the same connection; otherwise 0. */
+    long gapMs(CallerConnection by, long nowNanos) {
+        return saidEndOffset != NO_HEARTBEAT && by.equals(connection)
+                ? TimeUnit.NANOSECONDS.toMillis(nowNanos - contactNanos) : 0;
+    }
+
     void onContact(@Nullable CallerConnection by, long nowNanos) {
         connection = by;
         hadContact = true;
@@ -96,7 +103,8 @@ final class BrokerHeartbeatState {
         return suspectedNanos;
     }
 
-    void suspect(long nowNanos) {
-        suspectedNanos = nowNanos;
+    /** @param fromNanos is in the future if the broker gets more time than its session */
+    void suspect(long fromNanos) {
+        suspectedNanos = fromNanos;
     }
 }

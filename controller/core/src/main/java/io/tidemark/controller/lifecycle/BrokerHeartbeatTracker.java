@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class BrokerHeartbeatTracker {
     private final long timeoutNanos;
     private final long confirmNanos;
+    private final IntToLongFunction extraNanos;
 
     /** By broker id; the one with the oldest contact comes first. */
     private final Map<Integer, BrokerHeartbeatState> byContact = new LinkedHashMap<>();
@@ -28,8 +30,10 @@ final class BrokerHeartbeatTracker {
      * @param timeoutNanos a broker without contact for so long is suspected
      * @param confirmNanos the session ends if there is still no contact so long after the suspicion: this process
      *     itself may have been paused, with the brokers' heartbeats unread
+     * @param extraNanos the time that a broker gets beyond the timeout, by its id
      */
-    BrokerHeartbeatTracker(long timeoutNanos, long confirmNanos) {
+    BrokerHeartbeatTracker(long timeoutNanos, long confirmNanos, IntToLongFunction extraNanos) {
+        this.extraNanos = extraNanos;
         this.timeoutNanos = timeoutNanos;
         this.confirmNanos = confirmNanos;
     }
@@ -101,7 +105,7 @@ final class BrokerHeartbeatTracker {
             if (nowNanos - each.contactNanos() < timeoutNanos)
                 break;
             if (!each.isSuspected()) {
-                each.suspect(nowNanos);
+                each.suspect(nowNanos + extraNanos.applyAsLong(each.brokerId()));
             } else if (nowNanos - each.suspectedNanos() >= confirmNanos) {
                 all.remove();
                 silent.add(each);
@@ -112,7 +116,7 @@ final class BrokerHeartbeatTracker {
 
     /** Returns the time until the next broker may have to be suspected or its session ended; empty without sessions. */
     OptionalLong nanosToNextCheck(long nowNanos) {
-        long soonest = Long.MAX_VALUE;
+        long soonest = timeoutNanos;
         for (BrokerHeartbeatState each : byContact.values()) {
             soonest = Math.min(soonest, each.isSuspected()
                     ? each.suspectedNanos() + confirmNanos - nowNanos

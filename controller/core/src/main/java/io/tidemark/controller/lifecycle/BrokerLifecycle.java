@@ -14,7 +14,6 @@ import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.PortProbe;
 import io.tidemark.controller.decision.ControllerResult;
-import io.tidemark.controller.decision.partition.PreferredLeaderSweep;
 import io.tidemark.controller.decision.partition.UncleanElectionSweep;
 import io.tidemark.controller.decision.partition.UnregisterBrokerSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
@@ -57,20 +56,26 @@ public final class BrokerLifecycle implements ControllerActivationListener {
             PortProbe port, FormerController former) {
         this.shard = shard;
         this.controller = controller;
+        int sessionMs = config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
+        BrokerPatience patience = new BrokerPatience(clock, sessionMs,
+                config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS));
         tracker = new BrokerHeartbeatTracker(
-                TimeUnit.MILLISECONDS.toNanos(config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS)),
-                TimeUnit.MILLISECONDS.toNanos(Fencing.SUSPICION_MS));
+                TimeUnit.MILLISECONDS.toNanos(sessionMs),
+                TimeUnit.MILLISECONDS.toNanos(Fencing.SUSPICION_MS),
+                id -> TimeUnit.MILLISECONDS.toNanos(patience.extraMs(id)));
         sweeps = new BrokerSweeps(controller);
         fencing = new Fencing(shard, clock, controller, tracker, sweeps,
-                new PortProbeQueue(port, config.listeners().interBroker()), former);
+                new PortProbeQueue(port, config.listeners().interBroker()), former, patience);
+        StalledBrokers stalls = new StalledBrokers(clock, controller, sweeps, fencing, patience);
         registrations = new Registrations(clock, controller, tracker, sweeps, fencing);
         logEnds = new LogEndReports(shard, clock, controller::newest, this::electLeaders);
-        heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations, logEnds);
+        heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations, logEnds,
+                stalls);
         rebalancesLeaders = config.get(ReplicationKeys.AUTO_LEADER_REBALANCE_ENABLE);
-        rebalance = new PeriodicSweep(shard, controller,
-                TimeUnit.SECONDS
-                        .toMillis(config.get(ReplicationKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS)),
-                PreferredLeaderSweep::new);
+        long intervalMs = TimeUnit.SECONDS
+                .toMillis(config.get(ReplicationKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS));
+        rebalance = new PeriodicSweep(shard, controller, intervalMs,
+                new LeaderRebalance(controller::newest, patience, stalls, intervalMs));
     }
 
     /**

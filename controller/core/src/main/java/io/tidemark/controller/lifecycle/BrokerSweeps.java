@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class BrokerSweeps {
     /** The purpose of a sweep, in ascending priority. */
     enum Kind {
+        RELIEVE(false),
         LOSE_DIRECTORIES(false), UNFENCE(false), CONTROLLED_SHUTDOWN(false), FENCE(true), REGISTER(true),
         UNREGISTER(true);
 

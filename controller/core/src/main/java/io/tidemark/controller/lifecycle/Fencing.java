@@ -44,10 +44,12 @@ final class Fencing {
     private final BrokerSweeps sweeps;
     private final PortProbeQueue probes;
     private final FormerController former;
+    private final BrokerPatience patience;
     private Shard.@Nullable Timer nextCheck;
 
     Fencing(Shard shard, Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker,
-            BrokerSweeps sweeps, PortProbeQueue probes, FormerController former) {
+            BrokerSweeps sweeps, PortProbeQueue probes, FormerController former, BrokerPatience patience) {
+        this.patience = patience;
         this.shard = shard;
         this.clock = clock;
         this.controller = controller;
@@ -162,8 +164,10 @@ final class Fencing {
                     fenced(brokerId, brokerEpoch, outcome);
                     callback.accept(outcome);
                 });
-        if (started)
+        if (started) {
+            patience.onReplaced(brokerId);
             LOG.info("Fencing broker {} with epoch {}, since {}", brokerId, brokerEpoch, why);
+        }
         return started;
     }
 

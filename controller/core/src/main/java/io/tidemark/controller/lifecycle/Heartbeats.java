@@ -9,6 +9,8 @@ import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.call.ReplicaCapacityField;
+import io.tidemark.controller.call.StallFields;
+import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.decision.ReplicaCapacities;
 import io.tidemark.controller.decision.partition.ControlledShutdownSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
@@ -35,6 +37,7 @@ final class Heartbeats {
     private final Fencing fencing;
     private final Registrations registrations;
     private final LogEndReports logEnds;
+    private final StalledBrokers stalls;
     private final OfflineLogDirectories offlineLogDirectories;
     private final Map<Integer, Stopping> stopping = new HashMap<>();
 
@@ -42,7 +45,8 @@ final class Heartbeats {
     private final Map<Integer, Integer> capacities = new HashMap<>();
 
     Heartbeats(Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker, BrokerSweeps sweeps,
-            Fencing fencing, Registrations registrations, LogEndReports logEnds) {
+            Fencing fencing, Registrations registrations, LogEndReports logEnds, StalledBrokers stalls) {
+        this.stalls = stalls;
         this.logEnds = logEnds;
         this.clock = clock;
         this.controller = controller;
@@ -58,11 +62,13 @@ final class Heartbeats {
         ClusterImage image = controller.committed();
         BrokerImage broker = image.brokers().broker(request.brokerId());
         BrokerHeartbeatResponseData response = new BrokerHeartbeatResponseData();
+        StallReport report = StallFields.read(request);
         if (broker == null) {
             response.setErrorCode(Errors.BROKER_ID_NOT_REGISTERED.code());
         } else if (broker.epoch() != request.brokerEpoch() || registrations.isUnderWay(broker.id())) {
             response.setErrorCode(Errors.STALE_BROKER_EPOCH.code());
         } else {
+            stalls.onHeartbeat(broker, report, gapMs(connection, broker));
             HeartbeatAction action = onContact(connection, broker, request, response);
             logEnds.onHeartbeat(broker, LogEndField.read(request));
             capacities.put(broker.id(),
@@ -71,7 +77,14 @@ final class Heartbeats {
             offlineLogDirectories.onHeartbeat(broker, request.offlineLogDirs());
             response.setIsFenced(broker.isFenced()).setShouldShutDown(action == HeartbeatAction.SHUT_DOWN);
         }
+        if (report != null)
+            StallFields.acknowledge(response, stalls.wantsProbes());
         callback.accept(new Answered<>(response));
+    }
+
+    private long gapMs(CallerConnection connection, BrokerImage broker) {
+        BrokerHeartbeatState state = tracker.find(broker.id(), broker.epoch());
+        return state == null ? 0 : state.gapMs(connection, clock.monotonicNanos());
     }
 
     private HeartbeatAction onContact(CallerConnection connection, BrokerImage broker,
@@ -85,7 +98,7 @@ final class Heartbeats {
         fencing.scheduleCheck();
         boolean caughtUp = state.onMetadataOffset(request.currentMetadataOffset(), committed);
         response.setIsCaughtUp(caughtUp);
-        return HeartbeatAction.of(broker, request, caughtUp);
+        return HeartbeatAction.of(broker, request, caughtUp && !stalls.isStuck(broker.id()));
     }
 
     private void startChange(BrokerImage broker, HeartbeatAction action) {
@@ -147,6 +160,7 @@ final class Heartbeats {
     }
 
     void forget() {
+        stalls.forget();
         capacities.clear();
         stopping.clear();
         offlineLogDirectories.forget();

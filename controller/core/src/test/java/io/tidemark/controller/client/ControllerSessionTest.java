@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.VoterAddress;
 import io.tidemark.controller.client.ScriptedLifecycle.ReceivedHeartbeat;
 import java.util.List;
@@ -72,7 +73,8 @@ class ControllerSessionTest {
     @Test
     void heartbeatsWaitForTheBrokersProgress() {
         AtomicBoolean progresses = new AtomicBoolean(true);
-        world.shard.run(() -> world.client.requireProgress(progresses::get));
+        world.shard.run(() -> world.client
+                .reportStalls(() -> StallReport.newBuilder().setStuckMs(progresses.get() ? 0 : 500).build()));
         world.lead(1);
         world.beginAndRun();
         world.runForMs(100);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** Session timeouts, with times as arguments. */
 class BrokerHeartbeatTrackerTest {
-    private final BrokerHeartbeatTracker tracker = new BrokerHeartbeatTracker(100, 10);
+    private final BrokerHeartbeatTracker tracker = new BrokerHeartbeatTracker(100, 10, _ -> 0);
     private final FakeConnection connection = new FakeConnection("line");
 
     @Test

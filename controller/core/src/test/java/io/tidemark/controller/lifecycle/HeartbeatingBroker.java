@@ -7,18 +7,22 @@ import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.FakeConnection;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.controller.call.ReplicaCapacityField;
+import io.tidemark.controller.call.StallFields;
+import io.tidemark.controller.call.StallReport;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker process as the controller sees it: registers, and tries again until it succeeds, then sends heartbeats. Its
@@ -43,6 +47,7 @@ final class HeartbeatingBroker {
     private final List<Uuid> offline = new ArrayList<>();
     private boolean wantsFence;
     private boolean stops;
+    private @Nullable Supplier<StallReport> stalls;
     private OptionalInt capacity = OptionalInt.empty();
 
     HeartbeatingBroker(LifecycleFixture fixture, int id, int incarnation) {
@@ -113,6 +118,8 @@ final class HeartbeatingBroker {
                 .setCurrentMetadataOffset(fixture.endOffset() - heldBackBy)
                 .setOfflineLogDirs(List.copyOf(offline));
         ReplicaCapacityField.add(request, capacity);
+        if (stalls != null)
+            StallFields.add(request, stalls.get());
         fixture.onController(HOP_MS, () -> fixture.lifecycle().heartbeat(by, request, outcome -> {
             if (outcome instanceof Answered<BrokerHeartbeatResponseData>(var response))
                 shard.schedule(HOP_MS, () -> onHeartbeatResponse(response));
@@ -207,5 +214,10 @@ final class HeartbeatingBroker {
 
     List<BrokerHeartbeatResponseData> heartbeats() {
         return heartbeats;
+    }
+
+    /** Until this is called, it is a broker of a release without such reports. */
+    void reportStalls(Supplier<StallReport> reports) {
+        stalls = reports;
     }
 }

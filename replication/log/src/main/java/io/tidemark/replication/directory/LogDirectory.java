@@ -2,6 +2,7 @@ package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.checkpoint.DurableDirectory;
 import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
@@ -49,6 +50,7 @@ public final class LogDirectory implements AutoCloseable {
     private final NewLogsFile newLogs;
 
     private final DiskSpace space;
+    private volatile DirectoryWrites writes = DirectoryWrites.UNLIMITED;
     private volatile @Nullable IOException failure;
 
     /** Whether the directory's lock is released, so that another process may use it. Guarded by the lock. */
@@ -122,6 +124,17 @@ public final class LogDirectory implements AutoCloseable {
     /** The free space of its disk. */
     public DiskSpace space() {
         return space;
+    }
+
+    /** How its disk keeps up with the writers. */
+    public DirectoryWrites writes() {
+        return writes;
+    }
+
+    /** Sets the state of the writes to its disk, before any replica uses the directory. */
+    public void paceBy(DirectoryWrites paced) {
+        writes = paced;
+        paced.onFailure(this::fail);
     }
 
     public MetaProperties metaProperties() {

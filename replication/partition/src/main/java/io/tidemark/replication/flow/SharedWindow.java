@@ -32,7 +32,7 @@ public final class SharedWindow {
     private final SequencedSet<WriteGate> waiting = new LinkedHashSet<>();
     private long lentBytes;
     private long saturatedSinceMs;
-    private volatile long saturatedUntilMs = Long.MIN_VALUE;
+    private long saturatedUntilMs = Long.MIN_VALUE;
     private boolean isLendingScheduled;
 
     public SharedWindow(Shard shard, Clock clock, ReplicationLimits limits) {
@@ -43,7 +43,7 @@ public final class SharedWindow {
         replicated = new RecentBytes(limits.windowMs(), nowMs());
     }
 
-    /** Returns whether any partition of the shard has held back a write in the last few seconds. Safe on any thread. */
+    /** Returns whether any partition of the shard has held back a write in the last few seconds. */
     public boolean isSaturated() {
         return nowMs() < saturatedUntilMs;
     }

@@ -1,9 +1,10 @@
 package io.tidemark.replication.flow;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
- * Holds back the writes to one partition while its {@link ReplicationWindow} is full, and releases them in their order.
+ * Holds back the writes to one partition while its {@link ReplicationWindow} is full or its disk is behind, and releases them in their order.
  * It outlasts the replica's roles. Owned by the shard.
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
@@ -15,6 +16,7 @@ public final class WriteGate {
 
     private final SharedWindow shared;
     private final BooleanSupplier isCommitting;
+    private final LongSupplier diskDelayMs;
     private final ReplicationWindow window;
     private final HeldWrites held = new HeldWrites();
     private boolean isReleaseScheduled;
@@ -22,8 +24,11 @@ public final class WriteGate {
     /**
      * @param isCommitting whether the replica leads, and its high watermark advances when its followers fetch
      * @param isAwaitingTransfers whether the followers that it waits for are busy copying, maybe other partitions
+     * @param diskDelayMs for how long the leader's own disk takes no more of this partition
      */
-    public WriteGate(SharedWindow shared, BooleanSupplier isCommitting, BooleanSupplier isAwaitingTransfers) {
+    public WriteGate(SharedWindow shared, BooleanSupplier isCommitting, BooleanSupplier isAwaitingTransfers,
+            LongSupplier diskDelayMs) {
+        this.diskDelayMs = diskDelayMs;
         this.shared = shared;
         this.isCommitting = isCommitting;
         window = new ReplicationWindow(shared, isAwaitingTransfers);
@@ -31,13 +36,17 @@ public final class WriteGate {
 
     /** Lets a write proceed, now or later. */
     public void admit(IncomingWrite write) {
-        if (held.isEmpty() && mayPass(write)) {
+        if (held.isEmpty() && hasDiskRoom() && mayPass(write)) {
             write.proceed();
             return;
         }
         held.add(write, shared.nowMs());
         shared.markSaturated();
         releaseSoon();
+    }
+
+    private boolean hasDiskRoom() {
+        return diskDelayMs.getAsLong() == 0;
     }
 
     private boolean mayPass(IncomingWrite write) {
@@ -84,7 +93,7 @@ public final class WriteGate {
             return;
         shared.markSaturated();
         shared.shard().execute(() -> {
-            boolean isStalled = window.isStalled(shared.nowMs());
+            boolean isStalled = window.isStalled(shared.nowMs()) && hasDiskRoom();
             held.removeAll(each -> each.isAbandoned() || (isStalled && !each.awaitsReplication()),
                     shared.nowMs()).forEach(WriteGate::finish);
             releaseSoon();
@@ -105,13 +114,15 @@ public final class WriteGate {
         if (isReleaseScheduled || held.isEmpty())
             return;
         isReleaseScheduled = true;
-        shared.shard().schedule(0, this::release);
+        shared.shard().schedule(diskDelayMs.getAsLong(), this::release);
     }
 
     private void release() {
         isReleaseScheduled = false;
         long bytes = 0;
         for (IncomingWrite next = held.first(); next != null && bytes < TURN_BYTES; next = held.first()) {
+            if (!hasDiskRoom())
+                break;
             if (!mayPass(next)) {
                 if (window.mayBorrow())
                     shared.await(this);
@@ -126,6 +137,10 @@ public final class WriteGate {
     int borrow() {
         if (held.isEmpty() || !window.mayBorrow())
             return 0;
+        if (!hasDiskRoom()) {
+            releaseSoon();
+            return 0;
+        }
         int bytes = releaseFirst();
         if (!held.isEmpty())
             shared.await(this);

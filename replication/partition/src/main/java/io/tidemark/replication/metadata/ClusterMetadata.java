@@ -74,4 +74,9 @@ public interface ClusterMetadata {
     default boolean isNear(int brokerId, ConsumerLocation location) {
         return false;
     }
+
+    /** Returns whether the newest image has ended this broker's leadership of an epoch, which its shard may not know yet. */
+    default boolean isLedByAnother(TopicIdPartition partition, int leaderEpoch) {
+        return false;
+    }
 }

@@ -39,6 +39,7 @@ final class CurrentRole implements LogJobs.Owner {
     private @Nullable PartitionRegistration newest;
     private Runnable listener = () -> {};
     private boolean inTurn;
+    private boolean isAwaitingDisk;
 
     /**
      * @param isLogHeld whether a job truncates or replaces the log now
@@ -53,7 +54,8 @@ final class CurrentRole implements LogJobs.Owner {
         this.pending = new PendingRequests(fetches, new PendingProduces(), new PendingDeletes(),
                 new WriteGate(context.isr().window(),
                         () -> role instanceof Leader leader && leader.isCommitting(),
-                        () -> role instanceof Leader leader && leader.isAwaitingTransfers()));
+                        () -> role instanceof Leader leader && leader.isAwaitingTransfers(),
+                        () -> role instanceof Leader ? local.diskShare().delayMs() : 0));
         this.trimming = new LogTrimming(context.jobs(), local, fetches::wake, this::goOffline, this::flushed);
         this.isLogHeld = isLogHeld;
         this.mayLead = mayLead;
@@ -206,6 +208,35 @@ final class CurrentRole implements LogJobs.Owner {
         context.turnWrites().add(this);
     }
 
+    /** Begins the writes of this turn, if other threads carry them out; returns whether they do. */
+    boolean submitWrites() {
+        if (!local.writes().isQueued() || !(role instanceof Leader || role instanceof Follower))
+            return false;
+        try {
+            local.writes().submit(local.log()::write);
+        } catch (LogOfflineException e) {
+            // The end of the turn finds the log offline.
+        }
+        return true;
+    }
+
+    void awaitWrites() {
+        local.writes().await();
+    }
+
+    /** A blocked disk delays acknowledgements and reads; this repeats them when it continues. */
+    private void watchDisk() {
+        if (isAwaitingDisk || !local.writes().isBlocked())
+            return;
+        isAwaitingDisk = true;
+        local.writes().whenUnblocked(() -> {
+            isAwaitingDisk = false;
+            checkLag(true);
+            joinTurn();
+            pending.fetches().wake();
+        });
+    }
+
     @Override
     public void endTurn() {
         inTurn = false;
@@ -250,9 +281,10 @@ final class CurrentRole implements LogJobs.Owner {
             onReadyToFetch.run();
     }
 
-    /** Removes expired segments and producers, unless the replica has no role or the log is held. */
+    /** Removes expired segments and producers, unless the replica has no role or the log is held or blocked. */
     void applyRetention() {
-        if ((role instanceof Leader || role instanceof Follower) && !isLogHeld.getAsBoolean())
+        if ((role instanceof Leader || role instanceof Follower) && !isLogHeld.getAsBoolean()
+                && !local.writes().isBlocked())
             guarded(() -> trimming.applyRetention(role instanceof Leader));
     }
 
@@ -297,6 +329,7 @@ final class CurrentRole implements LogJobs.Owner {
     void guarded(Runnable work) {
         try {
             work.run();
+            watchDisk();
         } catch (LogOfflineException e) {
             goOffline(e);
         }
@@ -311,7 +344,9 @@ final class CurrentRole implements LogJobs.Owner {
         if (role instanceof Offline(Errors error))
             return failed.apply(error);
         try {
-            return work.apply(role);
+            T result = work.apply(role);
+            watchDisk();
+            return result;
         } catch (LogOfflineException e) {
             goOffline(e);
             return failed.apply(e.error());

@@ -227,7 +227,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** Returns whether the high watermark could advance; then it completes the requests that waited for it. */
     private boolean advanceHighWatermark() {
         long before = local.log().highWatermark();
-        if (!isr.advanceHighWatermark())
+        if (local.writes().isBlocked() || local.log().isOffline() || !isr.advanceHighWatermark())
             return false;
         long highWatermark = local.log().highWatermark();
         gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
@@ -375,7 +375,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Proposes the ISR changes that no request triggers. Called periodically. */
     void checkLag(boolean wasStalled) {
-        if (wasStalled)
+        if (wasStalled || local.writes().isBlocked())
             isr.stalled();
         advanceHighWatermark();
         checkDeletes();
@@ -397,7 +397,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     }
 
     private void onTimer(long lateMs) {
-        if (lateMs > context.limits().quickLagMs() / STALL_DIVISOR)
+        if (lateMs > context.limits().quickLagMs() / STALL_DIVISOR || local.writes().isBlocked())
             isr.stalled();
         produces.expire(context.nowMs());
         deletes.expire(context.nowMs(), lowWatermark());

@@ -112,6 +112,7 @@ final class LeaderAppends {
     private void countAppended(long records, int bytes) {
         traffic.appended(records, bytes);
         gate.appended(bytes);
+        local.diskShare().appended(bytes);
     }
 
     /** Checks before the append: a refused batch is not in the log, so its producer can safely retry it. */
@@ -124,6 +125,9 @@ final class LeaderAppends {
             if (produces.size() + appendedThisTurn.size() >= context.limits().maxWaitingProduces())
                 return Errors.REQUEST_TIMED_OUT;
         }
+        // A marker may have to read the transaction index. Its coordinator sends it again.
+        if (request.origin().endsTransactions() && local.writes().isBlocked())
+            return Errors.NOT_ENOUGH_REPLICAS;
         if (!hasRoom(request))
             return Errors.KAFKA_STORAGE_ERROR;
         return request.origin() == AppendOrigin.CLIENT ? refusedBatches.check(request.records())
@@ -170,6 +174,11 @@ final class LeaderAppends {
     /** Writes all batches of the turn at once, then answers their requests or adds them to the pending ones. */
     void write() {
         local.log().write();
+        if (appendedThisTurn.isEmpty() || local.writes().isBlocked())
+            return;
+        // The shard may have been stuck, in this write or before it, while the metadata that ends this epoch was queued.
+        if (context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch()))
+            refuseUnwritten();
         List<PendingProduce> written = appendedThisTurn;
         appendedThisTurn = spare;
         for (int i = 0; i < written.size(); i++) written(written.get(i));
@@ -194,11 +203,12 @@ final class LeaderAppends {
         timer.fireBy(Math.min(produce.sinceMs() + context.limits().quickLagMs(), produce.deadlineMs()));
     }
 
-    /** Refuses the batches that are still staged, because the log went offline before they were written. */
+    /** Refuses the batches of the turn, because the log went offline or the epoch ended before they were written. */
     void refuseUnwritten() {
         List<PendingProduce> unwritten = appendedThisTurn;
         appendedThisTurn = new ArrayList<>(0);
+        Errors error = local.log().isOffline() ? Errors.KAFKA_STORAGE_ERROR : Errors.NOT_LEADER_OR_FOLLOWER;
         for (PendingProduce each : unwritten)
-            each.request().refuse(ProduceResult.failed(Errors.KAFKA_STORAGE_ERROR));
+            each.request().refuse(ProduceResult.failed(error));
     }
 }

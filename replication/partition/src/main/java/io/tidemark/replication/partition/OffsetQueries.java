@@ -66,7 +66,8 @@ final class OffsetQueries {
             return FoundOffset.of(-1, -1, -1);
         if (timestampMs < OffsetQuery.MAX_TIMESTAMP)
             return FoundOffset.failed(Errors.UNSUPPORTED_VERSION);
-        return byTimestamp(local, query, isHighWatermarkBehind);
+        return local.writes().isBlocked() ? FoundOffset.PENDING
+                : byTimestamp(local, query, isHighWatermarkBehind);
     }
 
     private static long bound(PartitionLog log, OffsetQuery query) {

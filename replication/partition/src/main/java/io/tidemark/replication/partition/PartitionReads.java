@@ -58,6 +58,11 @@ final class PartitionReads {
         FetchedPartition divergence = checkLastFetched(log, fetch);
         if (divergence != null)
             return divergence;
+        if (local.writes().isBlocked() && fetch.fetchOffset() >= log.logStartOffset()
+                && fetch.fetchOffset() <= log.logEndOffset())
+            return fetch.reader() instanceof FetchReader.Repair
+                    ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
+                    : answer(log, null, List.of(), null, Rest.NONE);
         return switch (fetch.reader()) {
             case FetchReader.Follower _ -> readAll(local, fetch, log.logEndOffset(), atLeastOneBatch);
             case FetchReader.Repair _ -> readAll(local, fetch, log.highWatermark(), atLeastOneBatch);

@@ -37,13 +37,14 @@ public final class ReplicaFetching {
                 : null;
     }
 
-    /** Returns for how many milliseconds a full disk or the throttle suspends its fetches, or 0. */
+    /** Returns for how many milliseconds its disk or the throttle suspends its fetches, or 0. */
     public long throttledMs() {
         if (!(role.get() instanceof Follower follower))
             return 0;
         if (!follower.hasRoom())
             return Follower.ROOM_CHECK_MS;
-        return follower.isBehind() ? traffic.throttle().fetchDelayMs() : 0;
+        return Math.max(local.diskShare().delayMs(),
+                follower.isBehind() ? traffic.throttle().fetchDelayMs() : 0);
     }
 
     /**
@@ -55,6 +56,7 @@ public final class ReplicaFetching {
     public boolean fetched(FetchPosition position, LeaderResponse response) {
         shard.requireOwner(local.id());
         traffic.receivedFromLeader(response.records().remaining());
+        local.diskShare().copied(response.records().remaining());
         return role.serve(now -> now instanceof Follower follower && !jobs.isLogHeld()
                 && step(follower, follower.fetched(position, response)), _ -> false);
     }

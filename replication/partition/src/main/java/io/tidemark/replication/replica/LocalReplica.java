@@ -1,5 +1,6 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.GroupCommit;
 import io.tidemark.replication.log.LogConfig;
@@ -8,6 +9,7 @@ import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.repair.RepairPorts;
 import io.tidemark.replication.repair.ReplicaRepair;
 import io.tidemark.replication.space.Room;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -19,6 +21,7 @@ public final class LocalReplica {
     private final TopicIdPartition id;
     private final ReplicaRepair repair;
     private final Runnable onFlushed;
+    private final DiskShare diskShare;
     private PartitionLog log;
     private LogDirectory directory;
     private GroupCommit flushes;
@@ -39,6 +42,7 @@ public final class LocalReplica {
         this.onFlushed = onFlushed;
         this.log = log;
         this.directory = directory;
+        this.diskShare = new DiskShare(context.clock(), this::writes);
         this.flushes = flushesOf(log);
         this.minInsyncReplicas = minInsyncReplicas;
     }
@@ -79,7 +83,9 @@ public final class LocalReplica {
     // ---- flushes
 
     private GroupCommit flushesOf(PartitionLog of) {
-        return new GroupCommit(of, context.shard(), context.io(), _ -> onFlushed.run(), onFlushed,
+        Executor threads = flush -> writes()
+                .flushThreads(context.io(), of.config().flushing().messages() == 1).execute(flush);
+        return new GroupCommit(of, context.shard(), threads, _ -> onFlushed.run(), onFlushed,
                 context::untilFlushCheckMs);
     }
 
@@ -118,7 +124,16 @@ public final class LocalReplica {
         return repair;
     }
 
-    // ---- disk space
+    // ---- the disk
+
+    /** Returns how the disk under its log keeps up with the writers. */
+    public DirectoryWrites writes() {
+        return directory.writes();
+    }
+
+    public DiskShare diskShare() {
+        return diskShare;
+    }
 
     /** Returns which records the disk under its log has room for. */
     public Room room() {

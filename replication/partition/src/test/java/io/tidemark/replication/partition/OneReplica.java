@@ -85,6 +85,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     boolean isSessionExpired;
     long answeredMs = Long.MAX_VALUE;
     boolean isLeaderStale;
+    boolean isLedByAnother;
 
     /** Brokers that may be elected leader although they are down. */
     final Set<Integer> eligible = new HashSet<>();
@@ -198,6 +199,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     @Override
     public boolean isSessionExpired() {
         return isSessionExpired;
+    }
+
+    @Override
+    public boolean isLedByAnother(TopicIdPartition id, int leaderEpoch) {
+        return isLedByAnother;
     }
 
     long nowMs() {

@@ -80,11 +80,11 @@ public final class QuorumKeys {
                     QuorumKeys::sessionForHeartbeat)
             .atLeast(1)
             .changedFrom("9000",
-                    "The partitions of an unresponsive broker are unavailable until it is fenced, and a"
-                            + " false alarm is cheap here.")
+                    "The partitions of an unresponsive broker are unavailable until it is fenced.")
             .served()
             .doc("A broker that has sent no heartbeat for this long is fenced, and others take over its"
-                    + " partitions. One whose process has ended is fenced at once.");
+                    + " partitions. One whose process has ended is fenced at once. One whose heartbeats have"
+                    + " been late, or that has returned repeatedly, gets up to 9 seconds.");
     public static final ConfigKey<Integer> INITIAL_BROKER_REGISTRATION_TIMEOUT_MS = TABLE
             .ms("initial.broker.registration.timeout.ms", 60_000)
             .atLeast(1).served()

@@ -42,11 +42,14 @@ public final class ReplicationKeys {
             .served()
             .doc("Whether leadership returns to each partition's preferred replica when it is in sync again.");
     public static final ConfigKey<Long> LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS = TABLE
-            .key("leader.imbalance.check.interval.seconds", ValueType.longs(Unit.SECONDS)).defaultsTo(300L)
-            .atLeast(1).served()
+            .key("leader.imbalance.check.interval.seconds", ValueType.longs(Unit.SECONDS)).defaultsTo(10L)
+            .atLeast(1)
+            .changedFrom("300",
+                    "Leaders move away within a second here, and should not stay away for minutes.")
+            .served()
             .doc("How often the balance of leaders is checked.");
     public static final ConfigKey<Integer> LEADER_IMBALANCE_PER_BROKER_PERCENTAGE = TABLE
-            .count("leader.imbalance.per.broker.percentage", 10)
+            .count("leader.imbalance.per.broker.percentage", 0)
             .between(0, 100).own()
             .served()
             .doc("Leadership is rebalanced when more than this share of the partitions that a broker"

@@ -31,6 +31,10 @@ final class PartitionDecisions {
         return eligibility;
     }
 
+    int minInsyncReplicas(TopicImage topic, PartitionImage partition) {
+        return configs.of(topic).minInsyncReplicas(Assignment.of(partition).originalReplicas().size());
+    }
+
     /**
      * The change of one partition.
      *

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +30,19 @@ public final class PreferredLeaderSweep implements Sweep {
     private final Map<Integer, Balance> balances = new HashMap<>();
     private final PartitionWalk counting = new PartitionWalk();
     private final PartitionWalk moving = new PartitionWalk();
+    private final IntPredicate isSteady;
     private Set<Integer> outOfBalance = Set.of();
     private int moved;
     private boolean done;
+
+    public PreferredLeaderSweep() {
+        this(_ -> true);
+    }
+
+    /** Creates a sweep that elects only the brokers that are steady. */
+    public PreferredLeaderSweep(IntPredicate isSteady) {
+        this.isSteady = isSteady;
+    }
 
     @Override
     public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
@@ -65,7 +76,7 @@ public final class PreferredLeaderSweep implements Sweep {
         Set<Integer> found = new HashSet<>();
         balances.forEach((id, balance) -> {
             boolean tooMany = 100L * balance.ledByOthers > (long) percentage * balance.partitions;
-            if (tooMany && context.mayLead(image, id))
+            if (tooMany && isSteady.test(id) && context.mayLead(image, id))
                 found.add(id);
         });
         return found;

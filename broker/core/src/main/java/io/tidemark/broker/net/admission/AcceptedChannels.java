@@ -1,0 +1,67 @@
+package io.tidemark.broker.net.admission;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.channel.nio.AbstractNioChannel;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connections that a listener has accepted, including those that their shard has not seen yet. It can end them without
+ * the help of their shards. Owned by the listener's acceptor, except for {@link #resume}.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
+public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger(AcceptedChannels.class);
+
+    private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+    private volatile boolean isSuspended;
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel channel = (Channel) accepted;
+        if (isSuspended) {
+            channel.unsafe().closeForcibly();
+            return;
+        }
+        context.fireChannelRead(channel);
+        open.add(channel);
+        channel.closeFuture().addListener(_ -> open.remove(channel));
+    }
+
+    /** Ends all connections, and each new one until {@link #resume}. */
+    public void suspend(Predicate<EventLoop> isStuck) {
+        isSuspended = true;
+        for (Channel each : open) {
+            if (isStuck.test(each.eventLoop()))
+                shutDownOutput(each);
+            each.close();
+        }
+    }
+
+    public void resume() {
+        isSuspended = false;
+    }
+
+    /** Sends the client the end of the stream. The descriptor stays valid until the shard continues and closes it. */
+    private static void shutDownOutput(Channel channel) {
+        try {
+            if (channel instanceof UnixChannel unix && unix.fd() instanceof Socket socket)
+                socket.shutdown(/* read= */ false, /* write= */ true);
+            else if (channel instanceof AbstractNioChannel nio
+                    && nio.unsafe().ch() instanceof SocketChannel socket)
+                socket.shutdownOutput();
+        } catch (IOException e) {
+            LOG.debug("Failed to shut down {}: {}", channel, e.toString());
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.tidemark.broker.node;
+
+import io.tidemark.broker.net.ClientListener;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.image.TopicsImage;
+import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.DelayAllowance;
+import io.tidemark.controller.call.StallReport;
+import io.tidemark.controller.call.StalledTopic;
+import io.tidemark.controller.client.StallSource;
+import io.tidemark.replication.directory.LogDirectory;
+import io.tidemark.replication.directory.LogStore;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the broker's stuck shards and stalled disks to the controllers, which decide whether another broker would do
+ * better. If they replace it while a shard is stuck, it sends its clients away. Owned by the shard that applies the metadata.
+ */
+final class StallMonitor implements StallSource {
+    /** The most partitions in a report. Those that get another leader make room for the rest. */
+    static final int MAX_REPORTED_PARTITIONS = 20_000;
+
+    private static final int MAX_DELAY_MS = 60_000;
+    private static final int DELAY_HALF_LIFE_MS = 5_000;
+    private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
+
+    private final Clock clock;
+    private final StuckShardDetector shards;
+    private final LogStore store;
+    private final MetadataCache images;
+    private final List<ClientListener> listeners;
+    private final DelayAllowance delays;
+    private final DiskProbe probe;
+    private final AtomicInteger undrained = new AtomicInteger();
+    private volatile boolean areClientsAway;
+
+    StallMonitor(NodeEnvironment environment, StuckShardDetector shards, LogStore store, MetadataCache images,
+            List<ClientListener> listeners) {
+        this.clock = environment.clock();
+        this.shards = shards;
+        this.store = store;
+        this.images = images;
+        this.listeners = listeners;
+        delays = new DelayAllowance(clock, MAX_DELAY_MS, DELAY_HALF_LIFE_MS);
+        probe = new DiskProbe(environment.disk(), store.directories(), clock,
+                new BoundedPool("disk-probe", 1, 1, environment.faults()), delays::observe);
+    }
+
+    @Override
+    public @Nullable StallReport report() {
+        StallReport.Builder report = StallReport.newBuilder().setStuckMs(shards.check());
+        delays.observe(report.getStuckMs());
+        if (undrained.get() > 0)
+            return null;
+        addStalledDirectory(report);
+        probe.lastBegunMs().ifPresent(ms -> report.setProbeAgeMs(clock.monotonicMs() - ms));
+        return report.setRecentDelayMs(delays.recentDelayMs()).build();
+    }
+
+    /** Adds the longest stall that affects any leaders, or else the longest one. */
+    private void addStalledDirectory(StallReport.Builder report) {
+        for (LogDirectory each : store.directories()) {
+            long stalledMs = each.failure() == null ? each.writes().stalledMs() : 0;
+            delays.observe(stalledMs);
+            if (stalledMs < StuckShardDetector.MIN_STUCK_MS)
+                continue;
+            List<StalledTopic> led = leadersIn(each);
+            boolean isAlike = led.isEmpty() == (report.getTopicsCount() == 0);
+            if (isAlike ? stalledMs > report.getDiskStalledMs() : !led.isEmpty())
+                report.setDiskStalledMs(stalledMs).clearTopics().addAllTopics(led);
+        }
+    }
+
+    private List<StalledTopic> leadersIn(LogDirectory directory) {
+        Map<String, StalledTopic.Builder> topics = new TreeMap<>();
+        store.partitions().stream()
+                .filter(each -> directory.equals(store.directoryOf(each)) && couldHandOver(each))
+                .limit(MAX_REPORTED_PARTITIONS)
+                .forEach(each -> topics
+                        .computeIfAbsent(each.topic(), name -> StalledTopic.newBuilder().setName(name))
+                        .addPartitions(each.partition()));
+        return topics.values().stream().map(StalledTopic.Builder::build).toList();
+    }
+
+    private boolean couldHandOver(TopicPartition partition) {
+        TopicsImage topics = images.get().topics();
+        TopicImage topic = topics.topic(partition.topic());
+        PartitionImage known = topic == null ? null : topics.partition(topic.id(), partition.partition());
+        return known != null && leads(known) && known.isr().size() > 1;
+    }
+
+    private boolean leads(@Nullable PartitionImage partition) {
+        return partition != null && partition.leader() == images.brokerId();
+    }
+
+    @Override
+    public void probeDisks() {
+        probe.start();
+    }
+
+    /** Called after the shards were given their tasks for a change of the metadata. */
+    void onDelta(ClusterDelta delta) {
+        boolean isFencing = isUnfenced(delta.before()) && !isUnfenced(delta.after());
+        if (isFencing) {
+            // No heartbeat unfences the broker while its shards still act as leaders and coordinators.
+            undrained.incrementAndGet();
+            shards.whenDrained(undrained::decrementAndGet);
+        }
+        if (!areClientsAway && (isFencing || takesLeadership(delta))
+                && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
+            sendClientsAway();
+    }
+
+    private boolean isUnfenced(ClusterImage image) {
+        BrokerImage self = image.brokers().broker(images.brokerId());
+        return self != null && !self.isFenced();
+    }
+
+    private boolean takesLeadership(ClusterDelta delta) {
+        return delta.topics().values().stream()
+                .anyMatch(topic -> !topic.isDeleted() && topic.changedPartitions()
+                        .anyMatch(each -> leads(topic.before(each)) && !leads(topic.after(each))));
+    }
+
+    /** A client that waits for a response would look for the new leaders only after its timeout. */
+    private void sendClientsAway() {
+        LOG.warn("Closing all connections until the shards continue, since other brokers have taken over");
+        areClientsAway = true;
+        listeners.forEach(each -> each.suspend(shards::isStuck));
+        shards.whenDrained(() -> {
+            listeners.forEach(ClientListener::resume);
+            areClientsAway = false;
+        });
+    }
+}

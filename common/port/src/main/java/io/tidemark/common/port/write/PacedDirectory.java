@@ -1,0 +1,147 @@
+package io.tidemark.common.port.write;
+
+import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.Shard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The write-back, the write queues and the flushes of one log directory. Safe on any thread. */
+final class PacedDirectory implements DirectoryWrites {
+    private static final String SEGMENT_SUFFIX = ".log";
+
+    /** A log whose flush is refused tries again a moment later. */
+    private static final int MAX_WAITING_FLUSHES = 16_384;
+
+    private final Disk disk;
+    private final WriteBack writeBack;
+    private final List<WriteQueue> queues;
+    @SuppressWarnings("ThreadLocalUsage") // A directory lasts as long as its process.
+    private final ThreadLocal<Optional<WriteQueue>> ownQueue = ThreadLocal.withInitial(this::findOwnQueue);
+    private final @Nullable Executor ownFlushThreads;
+    private final PendingWork awaitedFlushes;
+    private volatile Consumer<IOException> failureListener = _ -> {};
+
+    /**
+     * @param name begins the names of its threads
+     * @param shards those whose writes are queued; none if this is the only directory
+     */
+    PacedDirectory(String name, Disk disk, List<? extends Shard> shards, WriteLimits limits, Clock clock,
+            FaultHandler faults) {
+        this.disk = disk;
+        writeBack = new WriteBack(disk, clock,
+                new BoundedPool(name + "-write-back", WriteBack.THREADS, WriteBack.THREADS, faults),
+                limits.maxDirtyBytes(), this::failed);
+        queues = shards.stream()
+                .map(shard -> new WriteQueue(shard, clock,
+                        new BoundedPool(name + "-write-" + shard, 1, WriteQueue.MAX_WRITES, faults), limits,
+                        this::failed))
+                .toList();
+        ownFlushThreads = shards.isEmpty() ? null
+                : new BoundedPool(name + "-flush", limits.flushThreads(), MAX_WAITING_FLUSHES, faults);
+        awaitedFlushes = new PendingWork(clock);
+    }
+
+    private Optional<WriteQueue> findOwnQueue() {
+        return queues.stream().filter(WriteQueue::isOnShard).findAny();
+    }
+
+    /** Returns the queue of the calling thread, if it has one. */
+    private @Nullable WriteQueue queue() {
+        return isQueued() ? ownQueue.get().orElse(null) : null;
+    }
+
+    DiskFile openForAppend(Path file) throws IOException {
+        WriteQueue own = queue();
+        if (own != null)
+            return new QueuedFile(file, own, () -> openNow(file));
+        awaitWrites(file);
+        return openNow(file);
+    }
+
+    private DiskFile openNow(Path file) throws IOException {
+        DiskFile open = disk.open(file, Disk.Mode.APPEND);
+        return file.toString().endsWith(SEGMENT_SUFFIX) ? new PacedFile(open, file, writeBack) : open;
+    }
+
+    /** Returns whether the calling shard has queued a write to a file, which exists once that is complete. */
+    boolean isBeingWritten(Path file) {
+        WriteQueue own = queue();
+        return own != null && own.contains(file);
+    }
+
+    /**
+     * Waits for the incomplete writes that an operation on a path must follow. A shard knows which files they change. Any other
+     * thread waits for all, since it may rename their directory or store an offset that counts on them.
+     */
+    void awaitWrites(Path path) throws IOException {
+        boolean isShard = queue() != null;
+        for (WriteQueue each : queues) {
+            if (isShard ? each.isOnShard() && each.touches(path) : each.isBlocked())
+                each.join();
+        }
+    }
+
+    @Override
+    public double bytesPerMs() {
+        return writeBack.bytesPerMs();
+    }
+
+    @Override
+    public boolean isBlocked() {
+        WriteQueue own = queue();
+        return own != null && own.isBlocked();
+    }
+
+    @Override
+    public void whenUnblocked(Runnable task) {
+        Objects.requireNonNull(queue()).whenUnblocked(task);
+    }
+
+    @Override
+    public boolean isQueued() {
+        return !queues.isEmpty();
+    }
+
+    @Override
+    public void submit(Runnable writes) {
+        Objects.requireNonNull(queue()).submit(writes);
+    }
+
+    @Override
+    public void await() {
+        Objects.requireNonNull(queue()).await();
+    }
+
+    @Override
+    public Executor flushThreads(Executor shared, boolean isAwaited) {
+        Executor threads = ownFlushThreads == null ? shared : ownFlushThreads;
+        return isAwaited ? flush -> threads.execute(() -> awaitedFlushes.run(flush)) : threads;
+    }
+
+    @Override
+    public long stalledMs() {
+        long ms = Math.max(writeBack.stalledMs(), awaitedFlushes.stalledMs());
+        for (WriteQueue each : queues)
+            ms = Math.max(ms, each.stalledMs());
+        return ms;
+    }
+
+    @Override
+    public void onFailure(Consumer<IOException> listener) {
+        failureListener = listener;
+    }
+
+    private void failed(IOException cause) {
+        failureListener.accept(cause);
+    }
+}

@@ -1,0 +1,172 @@
+package io.tidemark.common.port.write;
+
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.FileIdentity;
+import io.tidemark.common.port.Shard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The disk under a broker's log directories. It keeps the promises of {@link Disk}, except that a crash may lose a shard's
+ * writes while their directory {@linkplain DirectoryWrites#isBlocked is blocked}. Safe on any thread.
+ */
+public final class PacedDisk implements Disk {
+    private final Disk disk;
+    /** In reverse order, so that a directory within another one comes first. */
+    private final Map<Path, PacedDirectory> directories = new TreeMap<>(Comparator.reverseOrder());
+
+    /** Queues the shards' writes only if there are several directories: without its only one, a shard has nothing to serve. */
+    public PacedDisk(Disk disk, List<Path> paths, List<? extends Shard> shards, WriteLimits limits,
+            Clock clock, FaultHandler faults) {
+        this.disk = disk;
+        List<? extends Shard> queued = paths.size() > 1 ? shards : List.of();
+        for (Path each : paths)
+            directories.put(each.toAbsolutePath().normalize(),
+                    new PacedDirectory("dir-" + directories.size(), disk, queued, limits, clock, faults));
+    }
+
+    /** Returns the state of the writes to a log directory. */
+    public DirectoryWrites writesTo(Path directory) {
+        return Objects.requireNonNull(directoryOf(directory));
+    }
+
+    private @Nullable PacedDirectory directoryOf(Path path) {
+        Path absolute = path.toAbsolutePath().normalize();
+        for (Map.Entry<Path, PacedDirectory> each : directories.entrySet()) {
+            if (absolute.startsWith(each.getKey()))
+                return each.getValue();
+        }
+        return null;
+    }
+
+    /** Returns the disk once the queued writes to a path are complete. */
+    private Disk settled(Path path) throws IOException {
+        PacedDirectory directory = directories.size() > 1 ? directoryOf(path) : null;
+        if (directory != null)
+            directory.awaitWrites(path);
+        return disk;
+    }
+
+    @Override
+    public DiskFile open(Path file, Mode mode) throws IOException {
+        PacedDirectory directory = mode == Mode.APPEND ? directoryOf(file) : null;
+        return directory == null ? settled(file).open(file, mode) : directory.openForAppend(file);
+    }
+
+    @Override
+    public boolean exists(Path path) throws IOException {
+        PacedDirectory directory = directoryOf(path);
+        return (directory != null && directory.isBeingWritten(path)) || settled(path).exists(path);
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        settled(from);
+        settled(to).rename(from, to);
+    }
+
+    @Override
+    public void renameIfAbsent(Path from, Path to) throws IOException {
+        settled(from);
+        settled(to).renameIfAbsent(from, to);
+    }
+
+    @Override
+    public DiskFile openUncached(Path file) throws IOException {
+        return settled(file).openUncached(file);
+    }
+
+    @Override
+    public DiskFile createUncached(Path file) throws IOException {
+        return settled(file).createUncached(file);
+    }
+
+    @Override
+    public List<Entry> list(Path directory) throws IOException {
+        return settled(directory).list(directory);
+    }
+
+    @Override
+    public List<String> names(Path directory) throws IOException {
+        return settled(directory).names(directory);
+    }
+
+    @Override
+    public long size(Path file) throws IOException {
+        return settled(file).size(file);
+    }
+
+    @Override
+    public long modifiedMs(Path file) throws IOException {
+        return settled(file).modifiedMs(file);
+    }
+
+    @Override
+    public void setModifiedMs(Path file, long timeMs) throws IOException {
+        settled(file).setModifiedMs(file, timeMs);
+    }
+
+    @Override
+    public FileIdentity identity(Path file) throws IOException {
+        return settled(file).identity(file);
+    }
+
+    @Override
+    public void delete(Path path) throws IOException {
+        settled(path).delete(path);
+    }
+
+    @Override
+    public void syncDirectory(Path directory) throws IOException {
+        settled(directory).syncDirectory(directory);
+    }
+
+    @Override
+    public boolean syncFileSystem(Path path) throws IOException {
+        return settled(path).syncFileSystem(path);
+    }
+
+    @Override
+    public void createDirectories(Path directory) throws IOException {
+        disk.createDirectories(directory);
+    }
+
+    @Override
+    public void restrictToOwner(Path path) throws IOException {
+        disk.restrictToOwner(path);
+    }
+
+    @Override
+    public long usableBytes(Path path) throws IOException {
+        return disk.usableBytes(path);
+    }
+
+    @Override
+    public long totalBytes(Path path) throws IOException {
+        return disk.totalBytes(path);
+    }
+
+    @Override
+    public @Nullable Lock tryLock(Path lockFile) throws IOException {
+        return disk.tryLock(lockFile);
+    }
+
+    @Override
+    public String bootId() {
+        return disk.bootId();
+    }
+
+    @Override
+    public String mountId(Path path) {
+        return disk.mountId(path);
+    }
+}

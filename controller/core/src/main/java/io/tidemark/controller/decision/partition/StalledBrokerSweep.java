@@ -1,0 +1,81 @@
+package io.tidemark.controller.decision.partition;
+
+import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.controller.decision.DecisionContext;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the leadership of a stalled broker's partitions to replicas that are doing better, and leaves all others as they
+ * are. The new ISR has only members that work, since its writers would otherwise wait as before.
+ */
+public final class StalledBrokerSweep extends BrokerSweep {
+    /**
+     * How the other brokers compare with the stalled one.
+     *
+     * @param working those whose shards and disks have worked during the stall
+     * @param better those of them that have had no such delays themselves
+     * @param isLasting whether the stall has lasted so long that readers get a leader even if writers then lack replicas
+     */
+    public record Successors(Set<Integer> working, Set<Integer> better, boolean isLasting) {}
+
+    private final Predicate<TopicPartition> isStalled;
+    private final Successors successors;
+    private int moved;
+    private boolean isStillNeeded;
+
+    public StalledBrokerSweep(int brokerId, long brokerEpoch, Predicate<TopicPartition> isStalled,
+            Successors successors) {
+        super(brokerId, brokerEpoch);
+        this.isStalled = isStalled;
+        this.successors = successors;
+    }
+
+    @Override
+    protected List<MetadataRecord> advance(ClusterImage image, BrokerImage broker, DecisionContext context) {
+        PartitionDecisions partitions = new PartitionDecisions(image, context);
+        return walk.step(image.topics(), context,
+                (topic, partition,
+                        was) -> was.isr().contains(brokerId)
+                                && isStalled.test(new TopicPartition(topic.name(), partition))
+                                        ? visit(partitions, topic, partition, was) : null);
+    }
+
+    private @Nullable MetadataRecord visit(PartitionDecisions partitions, TopicImage topic, int partition,
+            PartitionImage was) {
+        List<Integer> working = was.isr().toList().stream()
+                .filter(id -> successors.working().contains(id) && partitions.eligibility().mayLead(was, id))
+                .toList();
+        boolean isReplaceable = working.stream().anyMatch(successors.better()::contains)
+                && (successors.isLasting() || working.size() >= partitions.minInsyncReplicas(topic, was));
+        isStillNeeded |= !isReplaceable;
+        if (!isReplaceable || was.leader() != brokerId)
+            return null;
+        moved++;
+        return partitions.record(topic, partition, was,
+                RequestedChange.none(was).withIsr(BrokerIds.copyOf(working)));
+    }
+
+    /** Returns how many leaders were moved. */
+    public int moved() {
+        return moved;
+    }
+
+    /** Returns whether any stalled partition would be no better off without the broker, as its leader or follower. */
+    public boolean isStillNeeded() {
+        return isStillNeeded;
+    }
+
+    @Override
+    public String toString() {
+        return "moving leaders away from the stalled broker " + brokerId;
+    }
+}

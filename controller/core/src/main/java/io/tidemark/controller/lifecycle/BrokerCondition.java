@@ -1,0 +1,41 @@
+package io.tidemark.controller.lifecycle;
+
+import io.tidemark.controller.call.StallReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a broker's last heartbeat has said about its shards and disks.
+ *
+ * @param atMs when it arrived, by the monotonic clock
+ */
+record BrokerCondition(StallReport report, long atMs) {
+    /** Another broker is doing better only if the stall is this many times as long as its own recent delays. */
+    static final int BETTER_FACTOR = 4;
+
+    /** A broker of an older release sends heartbeats only while its shards work, so each counts as a probe. */
+    static BrokerCondition of(@Nullable StallReport report, long nowMs) {
+        return new BrokerCondition(
+                report == null ? StallReport.newBuilder().setProbeAgeMs(0).build() : report, nowMs);
+    }
+
+    long stalledMs() {
+        return Math.max(report.getStuckMs(), report.getDiskStalledMs());
+    }
+
+    boolean isStalled() {
+        return stalledMs() > 0;
+    }
+
+    /**
+     * Returns whether this broker has written to its disks in the second half of another one's stall. Without a probe, an
+     * idle follower on a hung disk would look healthy.
+     */
+    boolean hasWorkedDuring(BrokerCondition stalled) {
+        return !isStalled() && report.hasProbeAgeMs()
+                && atMs - report.getProbeAgeMs() >= stalled.atMs - stalled.stalledMs() / 2;
+    }
+
+    boolean isBetterThan(BrokerCondition stalled) {
+        return hasWorkedDuring(stalled) && report.getRecentDelayMs() < stalled.stalledMs() / BETTER_FACTOR;
+    }
+}

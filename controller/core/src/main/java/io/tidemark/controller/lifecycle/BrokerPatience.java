@@ -1,0 +1,105 @@
+package io.tidemark.controller.lifecycle;
+
+import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.DelayAllowance;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * How much longer than its session a broker may be silent or stalled, judged by its recent past: heartbeats that came late
+ * show a busy machine, and repeated returns show that moving its leaders does not help for long. A new process begins without a past. Owned by the
+ * controller's shard; one entry for each broker.
+ */
+final class BrokerPatience {
+    /** No session is extended beyond this, which is Kafka's default. */
+    static final int MAX_SESSION_MS = 9_000;
+
+    /** A broker that has worked for this long no longer counts as flapping. */
+    static final long FORGET_AFTER_MS = 60_000;
+
+    /** With the headroom of {@link DelayAllowance}, a heartbeat may be eight times as late as a recent one. */
+    private static final int SLOWDOWN = 4;
+    private static final int HALF_LIFE_MS = 10_000;
+
+    private final class Past {
+        final DelayAllowance lateness = new DelayAllowance(clock, MAX_SESSION_MS, HALF_LIFE_MS);
+        final long brokerEpoch;
+        long workingSinceMs = Long.MIN_VALUE;
+        int returns;
+        boolean isReplaced;
+
+        Past(long brokerEpoch) {
+            this.brokerEpoch = brokerEpoch;
+        }
+
+        boolean hasWorkedFor(long ms) {
+            return !isReplaced && workingSinceMs <= clock.monotonicMs() - ms;
+        }
+    }
+
+    private final Clock clock;
+    private final long sessionMs;
+    private final long intervalMs;
+    private final Map<Integer, Past> pasts = new HashMap<>();
+
+    BrokerPatience(Clock clock, long sessionMs, long intervalMs) {
+        this.clock = clock;
+        this.sessionMs = sessionMs;
+        this.intervalMs = intervalMs;
+    }
+
+    /**
+     * Records a heartbeat.
+     *
+     * @param gapMs the time since the last one of the same session, or 0
+     */
+    void onHeartbeat(BrokerImage broker, long gapMs, boolean isStalled) {
+        Past past = pasts.get(broker.id());
+        if (past == null || past.brokerEpoch != broker.epoch()) {
+            past = new Past(broker.epoch());
+            pasts.put(broker.id(), past);
+        }
+        past.lateness.observe(SLOWDOWN * (gapMs - intervalMs));
+        if (past.hasWorkedFor(FORGET_AFTER_MS))
+            past.returns = 0;
+        if (past.isReplaced || broker.isFenced())
+            past.workingSinceMs = clock.monotonicMs();
+        if (past.isReplaced && !isStalled && !broker.isFenced()) {
+            past.isReplaced = false;
+            past.returns++;
+        }
+    }
+
+    /** Records that a broker loses its leadership for being silent or stalled. */
+    void onReplaced(int brokerId) {
+        Past past = pasts.get(brokerId);
+        if (past != null)
+            past.isReplaced = true;
+    }
+
+    /** Returns the time that is added to a broker's session. A single return is no flapping. */
+    long extraMs(int brokerId) {
+        Past past = pasts.get(brokerId);
+        if (past == null)
+            return 0;
+        long busyMs = Math.max(0, intervalMs + past.lateness.allowanceMs() - sessionMs);
+        long flappingMs = Math.max(0, past.returns - 1) * sessionMs / 2;
+        return Math.min(busyMs + flappingMs, Math.max(0, MAX_SESSION_MS - sessionMs));
+    }
+
+    /** Returns how long a reported stall is tolerated. On average it began half an interval before it was noticed. */
+    long toleratedStallMs(int brokerId) {
+        return sessionMs - intervalMs / 2 + extraMs(brokerId);
+    }
+
+    /** Returns whether a broker has been back for this long, if it was fenced or replaced. */
+    boolean hasWorkedFor(int brokerId, long ms) {
+        Past past = pasts.get(brokerId);
+        return past != null && past.hasWorkedFor(ms);
+    }
+
+    void forget() {
+        pasts.clear();
+    }
+}

@@ -1,0 +1,186 @@
+package io.tidemark.controller.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.controller.call.StallFields;
+import io.tidemark.controller.call.StallReport;
+import io.tidemark.controller.call.StalledTopic;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class StalledBrokersTest {
+    private final LifecycleFixture fixture = new LifecycleFixture();
+    private final List<HeartbeatingBroker> brokers = List.of(fixture.unfenced(1), fixture.unfenced(2),
+            fixture.unfenced(3));
+
+    @BeforeEach
+    void allWork() {
+        for (int id = 1; id <= 3; id++)
+            works(id, 0);
+    }
+
+    private long nowMs() {
+        return fixture.scheduler().clock().elapsedMs();
+    }
+
+    private void works(int id, long recentDelayMs) {
+        brokers.get(id - 1).reportStalls(
+                () -> StallReport.newBuilder().setProbeAgeMs(100).setRecentDelayMs(recentDelayMs).build());
+    }
+
+    private void reports(int id, BiFunction<StallReport.Builder, Long, StallReport.Builder> byElapsedMs) {
+        long sinceMs = nowMs();
+        brokers.get(id - 1)
+                .reportStalls(() -> byElapsedMs.apply(StallReport.newBuilder(), nowMs() - sinceMs).build());
+    }
+
+    private void getsStuck(int id) {
+        reports(id, StallReport.Builder::setStuckMs);
+    }
+
+    private void assertNothingChangesFor(long ms) {
+        long offset = fixture.endOffset();
+        fixture.runForMs(ms);
+        assertThat(fixture.endOffset()).isEqualTo(offset);
+    }
+
+    @Test
+    void stuckBrokerIsReplacedAndStaysFencedUntilItContinues() {
+        fixture.topic(new int[] {1, 2, 3}, new int[] {2, 3, 1});
+        getsStuck(1);
+        assertThat(fixture.msUntilFenced(1)).isBetween(1_250L, 1_600L);
+        assertThat(fixture.partition(0).leader()).isEqualTo(2);
+        assertThat(fixture.partition(1).isr().toList()).containsExactly(2, 3);
+        assertNothingChangesFor(5_000);
+        works(1, 5_000);
+        fixture.runForMs(600);
+        assertThat(fixture.isFenced(1)).isFalse();
+    }
+
+    @Test
+    void nothingMovesWhenAllAreStuckAndContinueOneAfterTheOther() {
+        fixture.topic(new int[] {1, 2, 3}, new int[] {2, 3, 1}, new int[] {3, 1, 2});
+        for (int id = 1; id <= 3; id++)
+            getsStuck(id);
+        assertNothingChangesFor(20_000);
+        for (int id = 1; id <= 3; id++) {
+            works(id, 20_000);
+            assertNothingChangesFor(2_000);
+        }
+    }
+
+    @Test
+    void idleFollowersWhoseProbesHangAreNoSuccessors() {
+        fixture.topic(new int[] {1, 2, 3});
+        getsStuck(1);
+        reports(2, StallReport.Builder::setProbeAgeMs);
+        reports(3, (report, _) -> report);
+        assertNothingChangesFor(20_000);
+    }
+
+    @Test
+    void probesAreRequestedOnlyWhileABrokerMayHaveToBeReplaced() {
+        fixture.runForMs(600);
+        assertThat(StallFields.wantsProbe(brokers.get(1).heartbeats().getLast())).isFalse();
+        getsStuck(1);
+        fixture.runForMs(800);
+        assertThat(StallFields.wantsProbe(brokers.get(1).heartbeats().getLast())).isTrue();
+        fixture.runForMs(2_000);
+        assertThat(StallFields.wantsProbe(brokers.get(1).heartbeats().getLast())).isFalse();
+    }
+
+    @Test
+    void successorsWithDelaysOfTheirOwnTakeOverLater() {
+        fixture.topic(new int[] {1, 2, 3});
+        works(2, 1_000);
+        works(3, 1_000);
+        getsStuck(1);
+        assertThat(fixture.msUntilFenced(1)).isBetween(4_000L, 4_400L);
+    }
+
+    @Test
+    void partitionWithoutAnotherReplicaKeepsItsLeader() {
+        fixture.topic(new int[] {1, 2, 3}, new int[] {1});
+        getsStuck(1);
+        fixture.runForMs(20_000);
+        assertThat(fixture.partition(0).leader()).isEqualTo(2);
+        assertThat(fixture.partition(1).leader()).isEqualTo(1);
+        assertThat(fixture.isFenced(1)).isFalse();
+    }
+
+    @Test
+    void singleWorkingReplicaTakesOverOnlyAfterALongStall() {
+        fixture.topic(new int[] {1, 2, 3});
+        getsStuck(1);
+        getsStuck(2);
+        assertNothingChangesFor(StalledBrokers.LASTING_MS - 100);
+        fixture.runForMs(600);
+        assertThat(fixture.partition(0).leader()).isEqualTo(3);
+        assertThat(fixture.partition(0).eligibleLeaderReplicas().toList()).isNotEmpty();
+    }
+
+    @Test
+    void stalledDirectoryCostsOnlyItsOwnPartitions() {
+        fixture.topic(new int[] {1, 2, 3}, new int[] {1, 2, 3});
+        reports(1, (report, ms) -> report.setDiskStalledMs(ms)
+                .addTopics(StalledTopic.newBuilder().setName("orders").addPartitions(1)));
+        fixture.runForMs(1_600);
+        assertThat(fixture.partition(1).isr().toList()).containsExactly(2, 3);
+        assertThat(fixture.partition(0).leader()).isEqualTo(1);
+        assertNothingChangesFor(20_000);
+    }
+
+    @Test
+    void brokerOfAnOlderReleaseIsASuccessor() {
+        fixture.unfenced(4);
+        fixture.topic(new int[] {1, 4});
+        getsStuck(1);
+        assertThat(fixture.msUntilFenced(1)).isLessThan(1_600L);
+    }
+
+    @Test
+    void preferredLeaderReturnsOnceItHasBeenSteady() {
+        fixture.topic(new int[] {1, 2, 3});
+        getsStuck(1);
+        fixture.msUntilFenced(1);
+        works(1, 0);
+        fixture.runForMs(600);
+        fixture.isr(1, 2, 3);
+        assertNothingChangesFor(LeaderRebalance.STEADY_MS - 600);
+        fixture.runForMs(12_000);
+        assertThat(fixture.partition(0).leader()).isEqualTo(1);
+    }
+
+    private long hangsUntilFenced() {
+        brokers.getFirst().hang();
+        long ms = fixture.msUntilFenced(1);
+        brokers.getFirst().goOn();
+        fixture.runForMs(2_010);
+        return ms;
+    }
+
+    @Test
+    void flappingBrokerGetsLongerEachTimeUpToABoundUntilItHasBeenCalm() {
+        List<Long> times = Stream.generate(this::hangsUntilFenced).limit(14).toList();
+        assertThat(times.subList(0, 2)).allMatch(ms -> ms < 1_600);
+        assertThat(times.subList(1, 12)).isSorted().doesNotHaveDuplicates();
+        assertThat(times.getLast()).isBetween(8_700L, 9_100L);
+        fixture.runForMs(BrokerPatience.FORGET_AFTER_MS);
+        assertThat(hangsUntilFenced()).isLessThan(1_600);
+    }
+
+    @Test
+    void lateHeartbeatsExtendTheSessionButNotTheLifeOfADeadProcess() {
+        for (int pauseMs : List.of(1_000, 3_000)) {
+            brokers.getFirst().hang();
+            assertNothingChangesFor(pauseMs);
+            brokers.getFirst().goOn();
+            fixture.runForMs(600);
+        }
+        brokers.getFirst().kill();
+        assertThat(fixture.msUntilFenced(1)).isLessThan(100);
+    }
+}

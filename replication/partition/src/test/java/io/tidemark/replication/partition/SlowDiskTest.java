@@ -1,0 +1,111 @@
+package io.tidemark.replication.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.partition.OneReplica.ProduceResults;
+import io.tidemark.replication.replica.DiskShare;
+import io.tidemark.replication.request.ProduceRequest;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SlowDiskTest implements DirectoryWrites {
+    private static final int BATCH_BYTES = 200_000;
+
+    private final OneReplica it = new OneReplica(LogConfig.DEFAULT, 1);
+    private final List<Runnable> listeners = new ArrayList<>();
+    private double bytesPerMs = Double.POSITIVE_INFINITY;
+    private boolean isBlocked;
+
+    @Override
+    public double bytesPerMs() {
+        return bytesPerMs;
+    }
+
+    @Override
+    public boolean isBlocked() {
+        return isBlocked;
+    }
+
+    @Override
+    public void whenUnblocked(Runnable task) {
+        listeners.add(task);
+    }
+
+    @BeforeEach
+    void lead() {
+        it.store.directories().getFirst().paceBy(this);
+        it.lead(1, 1);
+    }
+
+    private void unblock() {
+        isBlocked = false;
+        listeners.forEach(it::run);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, ProduceRequest.ALL})
+    void heavyWriterKeepsTheDisksRateAndALightOneDoesNotWait(int acks) {
+        bytesPerMs = 1_000;
+        for (int i = 0; i < 14; i++)
+            new TestWrite(it.partition, acks, BATCH_BYTES).admit(it);
+        it.passMs(2_000);
+        assertThat(it.log.logEndOffset()).isBetween(10L, 11L);
+        assertThat(new TestWrite(it.openAnother(1), acks, 100).admit(it).hasProceeded).isTrue();
+
+        bytesPerMs = Double.POSITIVE_INFINITY;
+        it.passMs(DiskShare.MAX_DELAY_MS);
+        assertThat(it.log.logEndOffset()).isEqualTo(14);
+    }
+
+    @Test
+    void atTheLimitAWriteWaitsUntilAnotherReplicaLeads() {
+        bytesPerMs = 0;
+        TestWrite write = new TestWrite(it.partition, 1, 100).admit(it);
+        it.passMs(20_000);
+        assertThat(write.hasProceeded).isFalse();
+        it.follow(2, 2);
+        it.passMs(DiskShare.MAX_DELAY_MS);
+        assertThat(write.results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, ProduceRequest.ALL})
+    void incompleteWriteIsNeitherAcknowledgedNorRead(int acks) {
+        isBlocked = true;
+        ProduceResults write = it.produce(acks);
+        assertThat(it.followerFetches(2, 0, 1).bytes()).isZero();
+        it.passMs(600);
+        assertThat(write.results).isEmpty();
+        assertThat(it.log.highWatermark()).isZero();
+
+        unblock();
+        assertThat(it.followerFetches(2, 0, 1).bytes()).isPositive();
+        it.followerFetches(2, 1, 1);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void blockedLeaderStepsDownAndReportsNoPositionUntilItsWritesAreComplete() {
+        isBlocked = true;
+        ProduceResults write = it.produce(1);
+        it.follow(2, 2);
+        assertThat(write.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(it.call(it.partition.fetching()::throttledMs)).isPositive();
+        unblock();
+        assertThat(it.call(it.partition.fetching()::throttledMs)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, ProduceRequest.ALL})
+    void leaderAcknowledgesNothingOnceItsNodeKnowsItsSuccessor(int acks) {
+        it.isLedByAnother = true;
+        assertThat(it.produce(acks).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+}

@@ -38,6 +38,7 @@ public final class SimulatedDisk implements Disk {
     private final int pageBytes;
     private final SeededRandomness randomness;
     private final DiskFaults faults;
+    private final SimulatedPageCache pageCache;
     private final SimulatedNamespace names = new SimulatedNamespace();
     private final Map<SimulatedFile, Lock> locks = new HashMap<>();
     private final Map<SimulatedFile, Long> inodes = new HashMap<>();
@@ -55,6 +56,7 @@ public final class SimulatedDisk implements Disk {
     /** A disk that loses or keeps unforced bytes by pages of {@code pageBytes}. */
     public SimulatedDisk(long seed, int pageBytes) {
         this.pageBytes = pageBytes;
+        this.pageCache = new SimulatedPageCache(pageBytes, names);
         this.randomness = new SeededRandomness(seed).fork("disk");
         this.faults = new DiskFaults(randomness.fork("faults"));
     }
@@ -67,6 +69,15 @@ public final class SimulatedDisk implements Disk {
 
     long nowMs() {
         return clock.wallMs();
+    }
+
+    public SimulatedPageCache pageCache() {
+        return pageCache;
+    }
+
+    @Override
+    public synchronized boolean isNameCached(Path path) {
+        return pageCache.isNameCached(path);
     }
 
     /** The faults to inject. */
@@ -148,6 +159,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public synchronized SimulatedDiskFile open(Path file, Mode mode) throws IOException {
+        pageCache.lookUp(file);
         checkFault(DiskOperation.OPEN, file);
         if (mode == Mode.APPEND && names.find(file) == null)
             create(file);
@@ -171,12 +183,14 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public synchronized long size(Path file) throws IOException {
+        pageCache.lookUp(file);
         checkFault(DiskOperation.LIST, file);
         return file(file).size();
     }
 
     @Override
     public synchronized long modifiedMs(Path file) throws IOException {
+        pageCache.lookUp(file);
         checkFault(DiskOperation.LIST, file);
         return file(file).modifiedMs();
     }
@@ -196,6 +210,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public synchronized boolean exists(Path path) throws IOException {
+        pageCache.lookUp(path);
         checkFault(DiskOperation.LIST, path);
         try {
             return names.find(path) != null;

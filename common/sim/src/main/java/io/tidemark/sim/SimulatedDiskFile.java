@@ -102,6 +102,7 @@ public final class SimulatedDiskFile implements DiskFile {
         for (int i = from; left > 0; i++) {
             int count = (int) Math.min(left, buffers[i].remaining());
             file.write(appendPosition, buffers[i], count);
+            disk.pageCache().cache(file, appendPosition, count);
             appendPosition += count;
             left -= count;
         }
@@ -131,7 +132,25 @@ public final class SimulatedDiskFile implements DiskFile {
         if (position < 0 || count < 0)
             throw new IllegalArgumentException("position " + position + ", count " + count);
         disk.checkFault(DiskOperation.READ, path);
-        return file.view(position, count);
+        ByteBuffer bytes = file.view(position, count);
+        disk.pageCache().read(file, path, position, bytes.remaining());
+        return bytes;
+    }
+
+    @Override
+    public long cachedBytes(long position, long length) throws IOException {
+        synchronized (disk) {
+            requireOpen();
+            return disk.pageCache().cachedBytes(file, position, length);
+        }
+    }
+
+    @Override
+    public void evict(long position, long length) throws IOException {
+        synchronized (disk) {
+            requireOpen();
+            disk.pageCache().evict(file, position, length);
+        }
     }
 
     @Override

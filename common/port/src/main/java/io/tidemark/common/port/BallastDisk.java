@@ -273,6 +273,11 @@ public final class BallastDisk implements Disk {
     }
 
     @Override
+    public boolean isNameCached(Path path) {
+        return disk.isNameCached(path);
+    }
+
+    @Override
     public boolean exists(Path path) throws IOException {
         return disk.exists(path);
     }

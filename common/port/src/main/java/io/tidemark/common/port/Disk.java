@@ -67,6 +67,14 @@ public interface Disk {
     /** Whether a file or a directory of this name exists; fails when the disk cannot be read. */
     boolean exists(Path path) throws IOException;
 
+    /**
+     * Whether a file can be opened, or found to be missing, without reading the disk; false on a system that does not
+     * tell. It never waits for the disk.
+     */
+    default boolean isNameCached(Path path) {
+        return true;
+    }
+
     /** Creates a directory and those above it; does nothing where it exists. */
     void createDirectories(Path directory) throws IOException;
 

@@ -111,6 +111,11 @@ public final class OsDisk implements Disk {
     }
 
     @Override
+    public boolean isNameCached(Path path) {
+        return PageCache.isNameCached(path);
+    }
+
+    @Override
     public boolean exists(Path path) throws IOException {
         try {
             return path.getFileSystem().provider().readAttributesIfExists(path,

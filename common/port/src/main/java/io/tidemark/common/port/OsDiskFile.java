@@ -17,6 +17,7 @@ public final class OsDiskFile implements DiskFile {
     private static final int NOT_LOOKED_UP = -2;
 
     private final FileChannel channel;
+    private final PageCache.PageProbe probe = new PageCache.PageProbe();
 
     /** Looked up on first use, since most files never need it. */
     private volatile int descriptor = NOT_LOOKED_UP;
@@ -110,7 +111,7 @@ public final class OsDiskFile implements DiskFile {
     public long cachedBytes(long position, long length) throws IOException {
         if (!hasDescriptor())
             return UNKNOWN;
-        return length == 0 ? 0 : PageCache.cachedBytes(descriptor, position, length);
+        return length == 0 ? 0 : probe.cachedBytes(descriptor, position, length);
     }
 
     @Override
@@ -135,6 +136,7 @@ public final class OsDiskFile implements DiskFile {
 
     @Override
     public void close() throws IOException {
+        probe.close();
         channel.close();
     }
 }

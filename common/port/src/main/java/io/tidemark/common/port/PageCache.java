@@ -16,7 +16,11 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.StructLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Linux's calls for the page cache, for which Java has no methods. Safe on any thread. */
 final class PageCache {
@@ -27,9 +31,15 @@ final class PageCache {
     static final int FADV_DONTNEED = 4;
 
     private static final int PROT_READ = 1;
-    private static final int MAP_SHARED = 1;
+    private static final int MAP_PRIVATE = 2;
     private static final long MAP_FAILED = -1;
     private static final int WAIT_BEFORE_WRITE_WAIT_AFTER = 7;
+    private static final long SYS_OPENAT2 = 437;
+    private static final long AT_FDCWD = -100;
+    private static final long O_PATH_CLOEXEC = 0x280000;
+    private static final long RESOLVE_CACHED = 0x20;
+    private static final int ENOENT = 2;
+    private static final boolean IS_LINUX = PlatformDependent.normalizedOs().equals("linux");
 
     /** EPERM (from a sandbox), EINVAL, ESPIPE, ENOSYS and EOPNOTSUPP. */
     private static final Set<Integer> UNSUPPORTED = Set.of(1, 22, 29, 38, 95);
@@ -40,15 +50,21 @@ final class PageCache {
         static final long ERRNO_AT = STATE.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
         static final MethodHandle GETPAGESIZE = link("getpagesize", FunctionDescriptor.of(JAVA_INT));
         static final MethodHandle MMAP = link("mmap",
-                FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG));
+                FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT,
+                        JAVA_LONG));
         static final MethodHandle MINCORE = link("mincore",
                 FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, ADDRESS));
-        static final MethodHandle MUNMAP = link("munmap", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG));
+        static final MethodHandle MUNMAP = link("munmap",
+                FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_LONG));
         static final MethodHandle FADVISE = link("posix_fadvise",
-                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+                FunctionDescriptor.ofVoid(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
         static final MethodHandle SYNC_FILE_RANGE = link("sync_file_range",
                 FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT),
                 Linker.Option.captureCallState("errno"));
+        static final MethodHandle SYSCALL = link("syscall",
+                FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, ADDRESS, JAVA_LONG),
+                Linker.Option.captureCallState("errno"), Linker.Option.firstVariadicArg(1));
+        static final MethodHandle CLOSE = link("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
         @SuppressWarnings("restricted") // The launcher allows it.
         private static MethodHandle link(String name, FunctionDescriptor type, Linker.Option... options) {
@@ -57,11 +73,53 @@ final class PageCache {
         }
     }
 
+    /**
+     * Asks about the pages of one open file. Its mapping is never touched, so it takes addresses but no memory. It is
+     * kept for the next question, since mapping costs several times as much as asking. Safe on any thread.
+     */
+    static final class PageProbe {
+        /** With the least size of a mapping, this allows 8,192 of the 65,530 that Linux grants by default. */
+        private static final long MAX_KEPT_BYTES = 256L << 30;
+        private static final long MIN_MAPPED_BYTES = 32 << 20;
+        private static final AtomicLong KEPT_BYTES = new AtomicLong();
+
+        private record FileMapping(long address, long bytes) {}
+
+        /** Null while a thread uses it; another one maps the file again. */
+        private final AtomicReference<@Nullable FileMapping> kept = new AtomicReference<>();
+
+        long cachedBytes(int descriptor, long position, long length) {
+            FileMapping mapping = kept.getAndSet(null);
+            if (mapping == null || mapping.bytes < position + length) {
+                release(mapping);
+                long bytes = Math.ceilDiv(position + length, MIN_MAPPED_BYTES) * MIN_MAPPED_BYTES;
+                mapping = new FileMapping(map(descriptor, bytes), bytes);
+                if (mapping.address == MAP_FAILED)
+                    return DiskFile.UNKNOWN;
+                KEPT_BYTES.addAndGet(bytes);
+            }
+            long cached = PageCache.cachedBytes(mapping.address + position, length);
+            release(KEPT_BYTES.get() > MAX_KEPT_BYTES ? mapping : kept.getAndSet(mapping));
+            return cached;
+        }
+
+        void close() {
+            release(kept.getAndSet(null));
+        }
+
+        private static void release(@Nullable FileMapping mapping) {
+            if (mapping == null)
+                return;
+            unmap(mapping.address, mapping.bytes);
+            KEPT_BYTES.addAndGet(-mapping.bytes);
+        }
+    }
+
     private PageCache() {}
 
     /** Returns the descriptor of an open channel, from the two fields that Netty reads for sendfile too. */
     static int descriptorOf(FileChannel channel) {
-        if (!PlatformDependent.normalizedOs().equals("linux") || !PlatformDependent.hasUnsafe())
+        if (!IS_LINUX || !PlatformDependent.hasUnsafe())
             return NO_DESCRIPTOR;
         try {
             Object descriptor = PlatformDependent.getObject(channel,
@@ -73,24 +131,34 @@ final class PageCache {
         }
     }
 
+    /** Maps the beginning of a file, which may be shorter; returns the address, or {@link #MAP_FAILED}. */
+    private static long map(int descriptor, long bytes) {
+        try {
+            return (long) Libc.MMAP.invokeExact(0L, bytes, PROT_READ, MAP_PRIVATE, descriptor, 0L);
+        } catch (Throwable e) {
+            throw unexpected(e);
+        }
+    }
+
+    private static void unmap(long address, long bytes) {
+        try {
+            Libc.MUNMAP.invokeExact(address, bytes);
+        } catch (Throwable e) {
+            throw unexpected(e);
+        }
+    }
+
     /**
-     * As {@link DiskFile#cachedBytes}, by {@code mincore(2)} on a mapping that is never touched. The alternatives do
-     * not answer the question: {@code cachestat(2)} counts pages whose read is still in flight, and a read with
-     * RWF_NOWAIT may start read-ahead, which waits for room in the device's queue.
+     * As {@link DiskFile#cachedBytes}, by {@code mincore(2)} on mapped addresses. The alternatives do not answer the
+     * question: {@code cachestat(2)} counts pages whose read is still in flight, and a read with RWF_NOWAIT may start
+     * read-ahead, which waits for room in the device's queue.
      */
-    static long cachedBytes(int descriptor, long position, long length) {
+    private static long cachedBytes(long address, long length) {
         try (Arena arena = Arena.ofConfined()) {
             int pageBytes = (int) Libc.GETPAGESIZE.invokeExact();
-            long skipped = position % pageBytes;
-            long mapped = skipped + length;
-            MemorySegment pages = arena.allocate(Math.ceilDiv(mapped, pageBytes));
-            long address = (long) Libc.MMAP.invokeExact(0L, mapped, PROT_READ, MAP_SHARED, descriptor,
-                    position - skipped);
-            if (address == MAP_FAILED)
-                return DiskFile.UNKNOWN;
-            int asked = (int) Libc.MINCORE.invokeExact(address, mapped, pages);
-            int unmapped = (int) Libc.MUNMAP.invokeExact(address, mapped);
-            if (asked != 0 || unmapped != 0)
+            long skipped = address % pageBytes;
+            MemorySegment pages = arena.allocate(Math.ceilDiv(skipped + length, pageBytes));
+            if ((int) Libc.MINCORE.invokeExact(address - skipped, skipped + length, pages) != 0)
                 return DiskFile.UNKNOWN;
             long cached = 0;
             while (cached < pages.byteSize() && (pages.get(JAVA_BYTE, cached) & 1) != 0) cached++;
@@ -100,10 +168,26 @@ final class PageCache {
         }
     }
 
+    /** As {@link Disk#isNameCached}, by {@code openat2(2)} with RESOLVE_CACHED, which Linux has since 5.12. */
+    static boolean isNameCached(Path path) {
+        if (!IS_LINUX)
+            return false;
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(Libc.STATE);
+            MemorySegment how = arena.allocateFrom(JAVA_LONG, O_PATH_CLOEXEC, 0, RESOLVE_CACHED);
+            long opened = (long) Libc.SYSCALL.invokeExact(state, SYS_OPENAT2, AT_FDCWD,
+                    arena.allocateFrom(path.toString()), how, how.byteSize());
+            return opened < 0 ? state.get(JAVA_INT, Libc.ERRNO_AT) == ENOENT
+                    : (int) Libc.CLOSE.invokeExact((int) opened) == 0;
+        } catch (Throwable e) {
+            throw unexpected(e);
+        }
+    }
+
     /** Calls {@code posix_fadvise(2)}. The system is free to ignore advice, so a failure is ignored too. */
     static void advise(int descriptor, long position, long length, int advice) {
         try {
-            int _ = (int) Libc.FADVISE.invokeExact(descriptor, position, length, advice);
+            Libc.FADVISE.invokeExact(descriptor, position, length, advice);
         } catch (Throwable e) {
             throw unexpected(e);
         }

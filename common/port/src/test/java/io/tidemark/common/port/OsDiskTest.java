@@ -61,7 +61,13 @@ final class OsDiskTest {
             file.disableReadAhead();
             file.read(ByteBuffer.allocate(1 << 16), half);
             assertThat(file.cachedBytes(half, half)).isEqualTo(1 << 16);
+            assertThat(Path.of("/proc/self/maps")).content().contains(directory.toString());
+            file.cachedBytes(257L << 30, 1);
+            assertThat(Path.of("/proc/self/maps")).as("beyond the limit").content()
+                    .doesNotContain(directory.toString());
+            file.cachedBytes(0, 1);
         }
+        assertThat(Path.of("/proc/self/maps")).content().doesNotContain(directory.toString());
     }
 
     @Test

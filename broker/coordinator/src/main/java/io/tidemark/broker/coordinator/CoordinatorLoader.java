@@ -1,7 +1,9 @@
 package io.tidemark.broker.coordinator;
 
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.LogRead;
@@ -86,8 +88,14 @@ final class CoordinatorLoader<S, R> {
             return;
         }
         try {
-            switch (partition.log().locate(progress.offset(), kind.loadBytes())) {
-                case LogRead.Records(LogRegion region) -> onIo(() -> read(region, progress));
+            ColdReader reader = new ColdReader("coordinators", ReadPriority.LIVE, () -> readNext(progress));
+            LogRead read = partition.log().attempt(reader,
+                    () -> partition.log().locate(progress.offset(), kind.loadBytes()));
+            if (read == null)
+                return;
+            switch (read) {
+                case LogRead.Records(LogRegion region) -> region.whenCached(ReadPriority.LIVE, shard,
+                        () -> onIo(() -> read(region, progress)));
                 case LogRead.OutOfRange(long start, long _) when start > progress.offset() ->
                     readNext(new Progress<>(start, progress.state()));
                 case LogRead.OutOfRange _ -> missing(progress.offset());

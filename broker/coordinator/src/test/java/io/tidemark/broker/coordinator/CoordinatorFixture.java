@@ -5,6 +5,7 @@ import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
@@ -12,6 +13,7 @@ import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.pages.ReadThreads;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.record.RecordBatch;
@@ -77,7 +79,8 @@ final class CoordinatorFixture {
     private Partition open() {
         SeededRandomness random = new SeededRandomness(1);
         FailingFaultHandler faults = new FailingFaultHandler();
-        LogEnvironment owner = new LogEnvironment(disk, scheduler.clock(), random, faults, 10);
+        LogEnvironment owner = new LogEnvironment(disk, scheduler.clock(), random, faults, 10)
+                .with(ColdReads.of(shard, disk, scheduler.clock(), _ -> new ReadThreads(io, io)));
         LogConfig config = LogConfig.DEFAULT
                 .with(new LogConfig.Acceptance(MAX_BATCH_BYTES, false, Long.MAX_VALUE, Long.MAX_VALUE));
         try {
@@ -123,6 +126,17 @@ final class CoordinatorFixture {
         }
         disk.flipBit(file, 8L * (RecordBatch.HEADER_BYTES + 5));
         return before.flip();
+    }
+
+    /** Empties the page cache, and fails the test when the shard reads from the disk. */
+    void evict() {
+        passMs(1_000);
+        disk.pageCache().evictPages();
+        disk.pageCache().onMiss(what -> {
+            if (shard.inShard())
+                throw new AssertionError(what + " on the shard");
+        });
+        shard.run(partition.log()::closeFiles);
     }
 
     // ---- replication

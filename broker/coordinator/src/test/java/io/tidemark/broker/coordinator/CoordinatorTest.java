@@ -109,6 +109,16 @@ class CoordinatorTest {
     }
 
     @Test
+    void aLogThatIsNotCachedIsLoadedOffTheShard() {
+        it.add("a");
+        it.add("b");
+        it.replicate();
+        it.evict();
+        it.assign(CoordinatorFixture.SELF, 1, 2);
+        assertThat(it.currentMachine().events).containsExactly("began with [a, b]");
+    }
+
+    @Test
     void aDamagedLogIsRepairedBeforeTheCoordinatorServes() throws IOException {
         it.add("a");
         it.add("b");

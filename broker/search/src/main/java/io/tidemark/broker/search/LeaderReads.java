@@ -7,6 +7,7 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.request.ConsumerLocation;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
@@ -24,6 +25,10 @@ final class LeaderReads implements BatchSource {
     private static final int POLL_MS = 5;
     /** How often a step asks again for records that are being downloaded or repaired. */
     private static final int MAX_POLLS = 60;
+    /** How often one read asks again for records that are being loaded from a disk. */
+    private static final int MAX_LOAD_POLLS = 400;
+    /** All searches together get the turns of one consumer at a disk. */
+    private static final int CLIENT = -1;
 
     private final ReplicaHost replicas;
     private final TopicImage topic;
@@ -36,18 +41,22 @@ final class LeaderReads implements BatchSource {
         this.replicas = replicas;
         this.topic = topic;
         this.maxBatchBytes = maxBatchBytes;
-        reader = new FetchReader.Consumer(isReadCommitted, true);
+        reader = new FetchReader.Consumer(isReadCommitted, true, ConsumerLocation.UNKNOWN, CLIENT);
     }
 
     @Override
     public Piece read(int partition, long offset) {
         TopicIdPartition id = new TopicIdPartition(topic.id(), partition, topic.name());
         FetchedPartition fetched = fetch(id, offset, 0);
+        for (int i = 0; i < MAX_LOAD_POLLS && fetched.isLoading(); i++)
+            fetched = fetch(id, offset, POLL_MS);
         while (fetched.error() == Errors.NONE && fetched.records() == null && polls++ < MAX_POLLS)
             fetched = fetch(id, offset, POLL_MS);
         LogRegion region = fetched.records();
         if (fetched.error() == Errors.OFFSET_OUT_OF_RANGE && offset < fetched.logStartOffset())
             return new Unreadable(fetched.logStartOffset(), "deleted meanwhile");
+        if (fetched.isLoading())
+            return new Obstacle("its disk is busy");
         if (region == null)
             return new Obstacle(fetched.error() == Errors.NONE
                     ? "its records are being downloaded, repaired or replicated" : fetched.error().name());

@@ -13,17 +13,24 @@ import io.tidemark.common.port.StateKind;
 import io.tidemark.common.port.write.PacedDisk;
 import io.tidemark.common.port.write.WriteLimits;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.pages.ReadPriority;
+import io.tidemark.replication.pages.ReadThreads;
 import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.shard.SegmentMemory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,20 +63,19 @@ final class BrokerLogs {
         return "";
     }
 
-    /** @param shards those that own the partitions */
+    /** @param shards the shards that own the partitions */
     static LogStore open(NodeConfig config, NodeEnvironment environment, List<? extends Shard> shards,
             MemoryBudgets budgets,
             String clusterId)
             throws NodeStartException {
         int maxOpen = maxOpenSegments(ProcessFiles.maxOpenFiles(),
                 budgets.of(StateKind.PARTITIONS).limitBytes(), shards.size());
-        PacedDisk disk = pacedDisk(config, environment, shards);
         ProducerBudget producers = new ProducerBudget(budgets.of(StateKind.PRODUCERS));
         LogConfig untilAssigned = LogConfig.DEFAULT
                 .withProducerIdExpirationMs(StoredProducerExpiration.readMs(config, environment.disk()));
-        List<LogEnvironment> owners = Stream.generate(() -> ofShard(environment, disk, maxOpen, producers))
-                .limit(shards.size())
-                .toList();
+        PacedDisk disk = pacedDisk(config, environment, shards);
+List<LogEnvironment> owners = ofShards(environment, disk, shards, maxOpen, producers,
+                config.logDirs().getFirst());
         LogStore.Setup setup = new LogStore.Setup(disk, environment.clock(),
                 environment.randomness(), environment.faults(),
                 partition -> owners.get(ReplicaHost.shardOf(partition, owners.size())),
@@ -96,10 +102,19 @@ final class BrokerLogs {
                 MIN_OPEN_SEGMENTS_PER_SHARD, Integer.MAX_VALUE);
     }
 
-    private static LogEnvironment ofShard(NodeEnvironment environment, Disk disk, int maxOpenSegments,
-            ProducerBudget producers) {
-        return new LogEnvironment(disk, environment.clock(), environment.randomness(),
-                environment.faults(), maxOpenSegments, producers);
+    private static List<LogEnvironment> ofShards(NodeEnvironment environment, Disk disk, List<? extends Shard> shards,
+            int maxOpenSegments, ProducerBudget producers, Path anyDirectory) {
+        Map<Path, ReadThreads> threads = new ConcurrentHashMap<>();
+        AtomicInteger count = new AtomicInteger();
+        Function<Path, ReadThreads> threadsOf = directory -> threads.computeIfAbsent(directory,
+                _ -> ReadThreads.named("read" + count.getAndIncrement(), environment.faults()));
+        // The first question to the page cache links native calls, which takes too long for a shard.
+        threadsOf.apply(anyDirectory).run(ReadPriority.LIVE,
+                _ -> environment.disk().isNameCached(anyDirectory),
+                shards.getFirst(), () -> {});
+        return shards.stream().map(shard -> new LogEnvironment(disk, environment.clock(),
+                environment.randomness(), environment.faults(), maxOpenSegments, producers)
+                .with(ColdReads.of(shard, disk, environment.clock(), threadsOf))).toList();
     }
 
     private static PacedDisk pacedDisk(NodeConfig config, NodeEnvironment environment,

@@ -69,6 +69,11 @@ public final class ShardSlices {
                 result.completeExceptionally(e);
             }
         });
+        return await(shard, result);
+    }
+
+    /** Waits for the result of work that a shard has been given; fails as {@link #read} does. */
+    public static <R> R await(Shard shard, CompletableFuture<R> result) throws InterruptedException {
         try {
             return result.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

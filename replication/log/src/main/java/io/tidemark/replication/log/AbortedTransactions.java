@@ -101,6 +101,8 @@ final class AbortedTransactions {
 
     private boolean isComplete(Segment segment) throws IOException {
         int expected = expectedCount(segment);
+        if (expected > 0)
+            files.environment().coldReads().requireName(segment.transactionIndex().path());
         return expected == 0 || segment.transactionIndex().entryCount() >= expected;
     }
 
@@ -149,13 +151,13 @@ final class AbortedTransactions {
             List<AbortedTransaction> into) throws IOException {
         int before = into.size();
         try {
-            return known(segment).collect(segment.transactionIndex(), fetchOffset, upTo, into);
+            return known(segment).collect(() -> cachedIndex(segment), fetchOffset, upTo, into);
         } catch (CorruptStateFileException e) {
             into.subList(before, into.size()).clear();
             rebuildCorrupt(segment, e);
         }
         try {
-            return known(segment).collect(segment.transactionIndex(), fetchOffset, upTo, into);
+            return known(segment).collect(() -> cachedIndex(segment), fetchOffset, upTo, into);
         } catch (CorruptStateFileException e) {
             throw new IOException(e);
         }
@@ -166,7 +168,7 @@ final class AbortedTransactions {
         if (known != null)
             return known;
         try {
-            known = TransactionIndexSummary.of(segment.transactionIndex());
+            known = TransactionIndexSummary.of(cachedIndex(segment));
             requireComplete(segment, known.entryCount());
             counts().set(segment.baseOffset(), known.entryCount());
         } catch (CorruptStateFileException e) {
@@ -179,6 +181,12 @@ final class AbortedTransactions {
         return known;
     }
 
+    private TransactionIndex cachedIndex(Segment segment) {
+        TransactionIndex index = segment.transactionIndex();
+        files.environment().coldReads().requireContent(index.path());
+        return index;
+    }
+
     private static TransactionIndexSummary reread(Segment segment) throws IOException {
         try {
             return TransactionIndexSummary.of(segment.transactionIndex());
@@ -189,9 +197,11 @@ final class AbortedTransactions {
 
     private void rebuildCorrupt(Segment segment, CorruptStateFileException cause)
             throws IOException {
-        LOG.warn("Rebuilding a transaction index: {}", cause.getMessage());
         try {
-            rebuild(segment);
+            segment.scanWhole(() -> {
+                LOG.warn("Rebuilding a transaction index: {}", cause.getMessage());
+                rebuild(segment);
+            });
         } catch (DamagedLogException e) {
             LOG.error("Failed to rebuild a transaction index before its log is repaired: {}", e.getMessage());
         }
@@ -277,8 +287,11 @@ final class AbortedTransactions {
     }
 
     private TransactionIndexCounts counts() throws IOException {
-        if (counts == null)
+        if (counts == null) {
+            files.environment().coldReads()
+                    .requireContent(files.directory().resolve(TransactionIndexCounts.FILE_NAME));
             counts = TransactionIndexCounts.read(files.environment().disk(), files.directory());
+        }
         return counts;
     }
 }

@@ -7,6 +7,7 @@ import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +50,11 @@ final class LogIntegrity {
 
     private boolean hasCopiedGaps() {
         try {
-            if (hasCopiedGaps == null)
-                hasCopiedGaps = files.environment().disk()
-                        .exists(files.directory().resolve(LogMarker.COPIED_GAPS.fileName));
+            if (hasCopiedGaps == null) {
+                Path marker = files.directory().resolve(LogMarker.COPIED_GAPS.fileName);
+                files.environment().coldReads().requireName(marker);
+                hasCopiedGaps = files.environment().disk().exists(marker);
+            }
             return hasCopiedGaps;
         } catch (IOException unknown) {
             return false; // no reader skips a gap without the evidence

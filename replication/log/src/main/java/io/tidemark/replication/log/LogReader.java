@@ -39,6 +39,8 @@ final class LogReader {
     /** The number of pieces with emptied batches that one read may scan. */
     static final int MAX_EMPTIED_PIECES = 8;
 
+    private static final long NEAR_END_BYTES = 4 << 20;
+
     private final SegmentList segments;
     private final LeaderEpochs epochs;
     private final OffsetBounds offsets;
@@ -83,6 +85,14 @@ final class LogReader {
         } catch (IOException e) {
             throw availability.fail(e);
         }
+    }
+
+    /** As {@link PartitionLog#isNearEnd}. It assumes records of equal size, since a lookup might need the disk. */
+    boolean isNearEnd(long offset) {
+        Segment active = segments.active();
+        long end = offsets.logEndOffset();
+        return active.recent() != null && offset >= active.baseOffset()
+                && (end - offset) * active.writtenSize() <= NEAR_END_BYTES * (end - active.baseOffset());
     }
 
     private LogRead find(long offset, long bound, int maxBytes, boolean atLeastOneBatch) throws IOException {
@@ -160,7 +170,10 @@ final class LogReader {
         if (bytes < firstBytes && bytes < end - from)
             return Nothing.BATCH_TOO_LARGE;
         if (reader != Reader.CHECKING)
-            bytes = segment.intactUntil(from, from + bytes, endOffset(index), epochs) - from;
+            bytes = segment.readableUntil(from, from + Math.min(bytes, firstBytes), from + bytes,
+                    endOffset(index), epochs) - from;
+        if (from == 0 && index > 0)
+            segments.get(index - 1).passed();
         return bytes == 0 ? new Damaged(segment.damageAt(offset))
                 : region(index, from, bytes, bound);
     }

@@ -3,6 +3,8 @@ package io.tidemark.replication.log;
 import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.cold.ColdReader;
+import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.log.LogReader.Reader;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.SegmentFiles;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * one thread, the partition's shard; only the offsets may be read on any thread.
  *
  * <p>Appending blocks only as far as writing to the page cache does. Methods that may block longer
- * ({@link LogTruncation}, reading cold data, timestamp lookups, {@link LogFlush#run}) are documented so, and must not be
+ * ({@link LogTruncation}, reads outside an {@link #attempt}, {@link LogFlush#run}) are documented so, and must not be
  * called where they would delay the owner.
  *
  * <p>When the disk fails, the current call and all later ones throw {@link LogOfflineException}, and the log directory
@@ -285,6 +287,17 @@ public final class PartitionLog {
     }
 
     // ---- reading
+
+    /** Runs reads of this log without waiting for the disk, as {@link ColdReads#attempt}. */
+    public <T, E extends Exception> @Nullable T attempt(ColdReader reader,
+            ColdReads.RepeatableRead<T, E> work) throws E {
+        return owner().coldReads().attempt(directory(), reader, work);
+    }
+
+    /** Whether an offset is in the last few MiB of a log that is being written. */
+    public boolean isNearEnd(long offset) {
+        return parts.reader().isNearEnd(offset);
+    }
 
     /**
      * Finds batches, from the one that contains {@code offset} on.

@@ -150,7 +150,7 @@ public final class TimestampLookup {
             this.timestampMs = timestampMs;
             this.isNewest = isNewest;
             int start = segment.positionOf(from);
-            this.scanner = BatchScanner.ofHeaders(segment.openLog(false).file(), segment.writtenSize(),
+            this.scanner = BatchScanner.ofHeaders(segment.bytes(), segment.writtenSize(),
                     segment.files().environment().window()).seek(start);
         }
 
@@ -234,7 +234,7 @@ public final class TimestampLookup {
                 return window.slice(batch.position(), size);
             BatchMemory.require(size);
             ByteBuffer bytes = ByteBuffer.allocate(size);
-            segment.openLog(false).file().read(bytes, scanner.position());
+            segment.bytes().read(bytes, scanner.position(), size);
             return bytes.flip();
         }
     }

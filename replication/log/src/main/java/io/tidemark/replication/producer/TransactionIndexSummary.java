@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Caches a summary of a {@link TransactionIndex}, so that a fetch reads only the part of the file that it needs: for
@@ -85,10 +86,11 @@ public final class TransactionIndexSummary {
     /**
      * Collects the aborted transactions with records from {@code fetchOffset} up to {@code upTo}.
      *
-     * @param index the index that this summarizes
+     * @param index returns the index that this summarizes; called before each read of it
      * @return whether the result is complete; otherwise a later segment may have more
      */
-    public boolean collect(TransactionIndex index, long fetchOffset, long upTo, List<AbortedTransaction> into)
+    public boolean collect(Supplier<TransactionIndex> index, long fetchOffset, long upTo,
+            List<AbortedTransaction> into)
             throws IOException, CorruptStateFileException {
         int blocks = (count + ENTRIES_PER_BLOCK - 1) / ENTRIES_PER_BLOCK;
         int first = Arrays.binarySearch(lastOffsets, 0, blocks, fetchOffset);
@@ -105,9 +107,10 @@ public final class TransactionIndexSummary {
         return false;
     }
 
-    private List<AbortedTransaction> block(TransactionIndex index, int number)
+    private List<AbortedTransaction> block(Supplier<TransactionIndex> file, int number)
             throws IOException, CorruptStateFileException {
         if (number != blockNumber) {
+            TransactionIndex index = file.get();
             List<AbortedTransaction> read = index.read(number * ENTRIES_PER_BLOCK, ENTRIES_PER_BLOCK);
             if (read.isEmpty() || read.getLast().lastOffset() != lastOffsets[number])
                 throw new CorruptStateFileException(index.path(), "it has changed since it was first read");

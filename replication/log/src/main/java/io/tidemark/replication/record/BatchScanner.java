@@ -24,7 +24,7 @@ public final class BatchScanner {
     /** A suitable window size for reading everything, in bytes. */
     public static final int WHOLE_WINDOW_BYTES = 1 << 20;
 
-    private final DiskFile file;
+    private final FileBytes file;
     private final int limit;
     private final boolean whole;
     private final RecordBatch batch = new RecordBatch();
@@ -34,7 +34,7 @@ public final class BatchScanner {
     private int passedBytes;
     private String what = "";
 
-    private BatchScanner(DiskFile file, int limit, boolean whole, ByteBuffer window) {
+    private BatchScanner(FileBytes file, int limit, boolean whole, ByteBuffer window) {
         this.file = file;
         this.limit = limit;
         this.whole = whole;
@@ -43,11 +43,19 @@ public final class BatchScanner {
 
     /** Creates a scanner that reads whole batches up to {@code limit} and verifies their checksums. */
     public static BatchScanner ofBatches(DiskFile file, int limit, ByteBuffer window) {
+        return ofBatches(FileBytes.of(file), limit, window);
+    }
+
+    public static BatchScanner ofBatches(FileBytes file, int limit, ByteBuffer window) {
         return new BatchScanner(file, limit, true, window);
     }
 
     /** Creates a scanner that reads and checks headers only; the batches behind them may be damaged. */
     public static BatchScanner ofHeaders(DiskFile file, int limit, ByteBuffer window) {
+        return ofHeaders(FileBytes.of(file), limit, window);
+    }
+
+    public static BatchScanner ofHeaders(FileBytes file, int limit, ByteBuffer window) {
         return new BatchScanner(file, limit, false, window);
     }
 
@@ -124,7 +132,7 @@ public final class BatchScanner {
         int read;
         for (int at = position + RecordBatch.ATTRIBUTES_AT; at < end; at += read) {
             window.clear().limit(Math.min(window.capacity(), end - at));
-            read = file.read(window, at);
+            read = file.read(window, at, window.limit());
             if (read < window.limit())
                 return shortened();
             crc.update(window.flip());
@@ -194,7 +202,7 @@ public final class BatchScanner {
         boolean headerOnly = !whole && passedBytes >= window.capacity();
         window.clear().limit(headerOnly ? bytes : Math.min(window.capacity(), limit - position));
         windowStart = position;
-        int read = file.read(window, position);
+        int read = file.read(window, position, bytes);
         window.position(0).limit(read);
         return read >= bytes;
     }

@@ -1,9 +1,13 @@
 package io.tidemark.replication.record;
 
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.pages.CachedPages;
+import io.tidemark.replication.pages.ReadPriority;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 
 /**
  * A range of a segment's file that contains record batches; the last one may be partial, as Kafka's protocol allows.
@@ -41,6 +45,42 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
         if (file.file().read(window, (long) position + from) < count)
             throw new EOFException("a segment was truncated");
         target.position(target.position() + count);
+    }
+
+    /**
+     * Returns whether a part of the region can be read without waiting for the disk.
+     *
+     * @throws IOException if its load has failed
+     */
+    public boolean isCached(int from, int count) throws IOException {
+        CachedPages pages = file.pages();
+        return pages == null || pages.isCached((long) position + from, (long) position + from + count);
+    }
+
+    /** Returns whether the region is cached from a position on; false after a failed load. */
+    public boolean isCachedFrom(int from) {
+        try {
+            return isCached(from, bytes - from);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Loads a part that is not cached, and runs {@code then} on the calling shard. It may be released meanwhile. */
+    public void load(int from, int count, ReadPriority priority, Shard shard, Runnable then) {
+        CachedPages pages = Objects.requireNonNull(file.retain().pages());
+        pages.threads().run(priority, buffer -> {
+            pages.load((long) position + from, (long) position + from + count, buffer);
+            file.release();
+        }, shard, then);
+    }
+
+    /** Runs {@code then} on the calling shard, after a load if the region needs one. Its read reports a failed load. */
+    public void whenCached(ReadPriority priority, Shard shard, Runnable then) {
+        if (isCachedFrom(0))
+            then.run();
+        else
+            load(0, bytes, priority, shard, then);
     }
 
     /** Returns a part of this region, which must be released too. */

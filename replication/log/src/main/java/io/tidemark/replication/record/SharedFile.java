@@ -1,8 +1,10 @@
 package io.tidemark.replication.record;
 
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.replication.pages.CachedPages;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,10 +17,22 @@ public final class SharedFile {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFile.class);
 
     private final DiskFile file;
+    private final @Nullable CachedPages pages;
     private final AtomicInteger users = new AtomicInteger(1);
 
+    /** Creates a file whose readers do not ask what is cached. */
     public SharedFile(DiskFile file) {
+        this(file, null);
+    }
+
+    public SharedFile(DiskFile file, @Nullable CachedPages pages) {
         this.file = file;
+        this.pages = pages;
+    }
+
+    /** Its pages, if the file belongs to a log on a shard. */
+    public @Nullable CachedPages pages() {
+        return pages;
     }
 
     /** The open file, valid until this user calls {@link #release}. */

@@ -8,9 +8,14 @@ public sealed interface FetchReader {
      * @param readCommitted whether records of open and aborted transactions are hidden from it (KIP-98)
      * @param leaderOnly whether only the leader may serve it, as before KIP-392
      * @param location its rack and listener; a leader may redirect it to a follower there
+     * @param client tells consumers apart when they take turns at a disk; 0 for the broker's own reads
      */
     record Consumer(boolean readCommitted, boolean leaderOnly,
-            ConsumerLocation location) implements FetchReader {
+            ConsumerLocation location, int client) implements FetchReader {
+        public Consumer(boolean readCommitted, boolean leaderOnly, ConsumerLocation location) {
+            this(readCommitted, leaderOnly, location, 0);
+        }
+
         /** Creates a consumer that is never redirected. */
         public Consumer(boolean readCommitted, boolean leaderOnly) {
             this(readCommitted, leaderOnly, ConsumerLocation.UNKNOWN);

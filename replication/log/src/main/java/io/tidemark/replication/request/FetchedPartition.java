@@ -40,7 +40,9 @@ public record FetchedPartition(Errors error, long highWatermark, long lastStable
          * Possibly records behind many batches that compaction has emptied. The next read continues the search; the
          * reader is not woken for it.
          */
-        SEARCH_UNFINISHED
+        SEARCH_UNFINISHED,
+        /** Records that are being loaded from the disk. The reader is woken when it can get further. */
+        LOADING
     }
 
     public FetchedPartition(Errors error, long highWatermark, long lastStableOffset, long logStartOffset,
@@ -107,6 +109,11 @@ public record FetchedPartition(Errors error, long highWatermark, long lastStable
     /** Returns whether the search for records is unfinished. */
     public boolean isSearchUnfinished() {
         return rest == Rest.SEARCH_UNFINISHED;
+    }
+
+    /** Returns whether the records are being loaded from the disk. */
+    public boolean isLoading() {
+        return rest == Rest.LOADING;
     }
 
     /** Returns whether the consumer is redirected to another replica. */

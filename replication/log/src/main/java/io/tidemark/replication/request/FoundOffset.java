@@ -18,7 +18,7 @@ public record FoundOffset(Errors error, long timestampMs, long offset, int leade
             -2);
 
     /**
-     * Records must be downloaded or repaired first. The caller repeats the query when the partition wakes its pending
+     * Records must be loaded, downloaded or repaired first. The caller repeats the query when the partition wakes its pending
      * fetches.
      */
     public static final FoundOffset PENDING = new FoundOffset(Errors.OFFSET_NOT_AVAILABLE, -3, -3, -3);

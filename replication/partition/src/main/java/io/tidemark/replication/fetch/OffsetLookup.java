@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats an offset query until the partition has a result. In a log of many segments that takes several turns of the
- * shard. If records must first be downloaded or repaired, the query waits like a fetch, and fails with REQUEST_TIMED_OUT
+ * shard. If records must first be loaded, downloaded or repaired, the query waits like a fetch, and fails with REQUEST_TIMED_OUT
  * after its timeout (KIP-1075). Owned by the partition's shard.
  */
 public final class OffsetLookup implements PendingFetch {

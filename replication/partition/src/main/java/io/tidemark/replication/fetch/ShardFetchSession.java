@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class ShardFetchSession {
     private static final long NEVER_SENT = -2;
 
+    /** How long a fetch without a wait of its own waits for the disk, if it would otherwise get no records. */
+    public static final long LOAD_WAIT_MS = 500;
+
     /**
      * The limits of a fetch.
      *
@@ -37,8 +40,14 @@ public final class ShardFetchSession {
      * @param maxWaitMs the maximal wait
      * @param offsetUpdateWaitMs the maximal wait for records if there is a new high watermark or log start offset: 0
      *             for a follower that consumers read from, since they would wait as long (KIP-392)
+     * @param waitsForDisk whether it waits for records that exist but are being loaded, if it has found no others
      */
-    public record FetchParams(int minBytes, int maxBytes, long maxWaitMs, long offsetUpdateWaitMs) {
+    public record FetchParams(int minBytes, int maxBytes, long maxWaitMs, long offsetUpdateWaitMs,
+            boolean waitsForDisk) {
+        public FetchParams(int minBytes, int maxBytes, long maxWaitMs, long offsetUpdateWaitMs) {
+            this(minBytes, maxBytes, maxWaitMs, offsetUpdateWaitMs, true);
+        }
+
         /** Creates limits with which a new high watermark or log start offset alone does not complete the fetch. */
         public FetchParams(int minBytes, int maxBytes, long maxWaitMs) {
             this(minBytes, maxBytes, maxWaitMs, maxWaitMs);
@@ -46,14 +55,14 @@ public final class ShardFetchSession {
 
         /** Returns the same limits without a wait. */
         public FetchParams withoutWait() {
-            return new FetchParams(minBytes, maxBytes, 0, 0);
+            return new FetchParams(minBytes, maxBytes, 0, 0, false);
         }
 
         /** Returns the limits for each of several shards. */
         public FetchParams splitOver(int shards) {
             return shards < 2 ? this
                     : new FetchParams((minBytes + shards - 1) / shards, maxBytes / shards, maxWaitMs,
-                            offsetUpdateWaitMs);
+                            offsetUpdateWaitMs, waitsForDisk);
         }
     }
 
@@ -74,6 +83,7 @@ public final class ShardFetchSession {
         private boolean isQueued;
         private boolean isWatched;
         private boolean isRemoved;
+        private boolean isLoading;
 
         /**
          * Whether a follower has been sent records, or an epoch at which to truncate its log, and has not sent a new
@@ -107,6 +117,7 @@ public final class ShardFetchSession {
                     : readFrom(here, limit);
             isNewPosition = here == null;
             found = now;
+            setLoading(now.isLoading());
             foundBytes += now.bytes();
             isUrgent |= now.isUrgent() || now.isFull();
             hasOffsetUpdate |= hasNewOffsets(now);
@@ -121,6 +132,11 @@ public final class ShardFetchSession {
             boolean isPassedOver = limit < fetch.maxBytes() && now.bytes() == 0;
             return !isWatched || isPassedOver || now.isThrottled() || now.isSearchUnfinished()
                     || now.isBatchTooLarge();
+        }
+
+        void setLoading(boolean now) {
+            loadingPartitions += Boolean.compare(now, isLoading);
+            isLoading = now;
         }
 
         private FetchedPartition readFrom(Partition here, int limit) {
@@ -218,6 +234,7 @@ public final class ShardFetchSession {
     private Shard.@Nullable Timer timer;
     private Shard.@Nullable Timer offsetUpdateTimer;
     private int foundBytes;
+    private int loadingPartitions;
     private boolean isUrgent;
     private boolean hasOffsetUpdate;
     private boolean isCheckScheduled;
@@ -243,6 +260,7 @@ public final class ShardFetchSession {
         SessionPartition partition = partitions.remove(id);
         if (partition == null)
             return;
+        partition.setLoading(false);
         partition.releaseResult();
         partition.unwatch();
         partition.isRemoved = true;
@@ -262,16 +280,18 @@ public final class ShardFetchSession {
         limits = newLimits;
         pending = callback;
         readQueued();
-        if (isEnough() || limits.maxWaitMs <= 0) {
+        if (isEnough()) {
             answer();
             return;
         }
-        timer = shard.schedule(limits.maxWaitMs, this::completeNow);
+        timer = shard.schedule(limits.maxWaitMs > 0 ? limits.maxWaitMs : LOAD_WAIT_MS, this::completeNow);
         scheduleOffsetUpdate();
     }
 
     private boolean isEnough() {
-        return isUrgent || foundBytes >= limits.minBytes || partitions.isEmpty()
+        if (loadingPartitions > 0 && foundBytes == 0 && limits.waitsForDisk)
+            return isUrgent;
+        return isUrgent || foundBytes >= limits.minBytes || limits.maxWaitMs <= 0 || partitions.isEmpty()
                 || (hasOffsetUpdate && limits.offsetUpdateWaitMs <= 0);
     }
 

@@ -42,6 +42,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private final WriteGate gate;
     private final long epochStartOffset;
     private final IsrTracker isr;
+    private final FollowerReads followerReads;
     private final LeaderTiering tiering;
     private final LeaderTimer timer;
     private final LeaderAppends appends;
@@ -68,6 +69,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             MirrorTransitions.takeOver(local, registration.leaderEpoch(), context.clock().wallMs());
         this.epochStartOffset = local.log().logEndOffset();
         this.isr = new IsrTracker(context.isr(), local, registration, epochStartOffset, this);
+        this.followerReads = new FollowerReads(local, isr, fetches);
         this.tiering = new LeaderTiering(context.tier(), local, registration, fetches::wake, retention);
         this.timer = new LeaderTimer(context, this::onTimer);
         this.appends = new LeaderAppends(context, local, traffic, isr, tiering, pending, timer);
@@ -270,7 +272,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             boolean atLeastOneBatch) {
         if (!isr.isFollower(reader.brokerId()))
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
-        FetchedPartition read = PartitionReads.read(local, fetch, atLeastOneBatch);
+        FetchedPartition read = followerReads.read(fetch, reader.brokerId(), atLeastOneBatch);
         if (read.isUrgent())
             return read;
         if (PartitionReads.endsWithUnknownEpoch(local.log(), fetch)
@@ -300,7 +302,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             boolean atLeastOneBatch) {
         if (isr.isAheadOfProgress(reader, fetch.fetchOffset()))
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
-        FetchedPartition read = PartitionReads.read(local, fetch, atLeastOneBatch);
+        FetchedPartition read = followerReads.read(fetch, reader.brokerId(), atLeastOneBatch);
         if (read.isBatchTooLarge())
             isr.passedOver(reader.brokerId());
         return read;
@@ -390,6 +392,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     @Override
     public void checkSilentFollowers() {
+        followerReads.excuseWaiting();
         if (produces.oldestSinceMs() != PendingProduces.NEVER)
             isr.removeSilent(produces.oldestRequiredOffset(), produces.oldestSinceMs());
         else if (gate.isHolding() && local.log().highWatermark() < local.log().logEndOffset())

@@ -82,6 +82,12 @@ public final class LeaderMirroring {
             role.guarded(() -> leader.trimBelow(start));
     }
 
+    /** Returns whether {@link #lastBatch} would wait for the disk; the batch is then loaded. */
+    public boolean isLastBatchLoading() {
+        return role.serve(_ -> log().attempt(local.pendingReader("mirrors", true),
+                () -> log().lastBatchHeader() != null) == null, _ -> false);
+    }
+
     /** Returns the header of the batch with the last offset; null if the log has none, or cannot read it. */
     public @Nullable RecordBatch lastBatch() {
         return role.<@Nullable RecordBatch>serve(_ -> log().lastBatchHeader(), _ -> null);

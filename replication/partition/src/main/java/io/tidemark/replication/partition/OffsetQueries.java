@@ -80,21 +80,28 @@ final class OffsetQueries {
             boolean isHighWatermarkBehind) {
         PartitionLog log = local.log();
         try {
-            TimestampLookup lookup = new TimestampLookup(log);
-            if (!lookup.readTimestamps())
-                return FoundOffset.SEARCH_UNFINISHED;
-            TimestampedOffset found = query.timestampMs() == OffsetQuery.MAX_TIMESTAMP
-                    ? lookup.ofMaxTimestamp()
-                    : lookup.firstAtOrAfter(query.timestampMs());
-            if (found != null && found.offset() < bound(log, query))
-                return FoundOffset.of(found.timestampMs(), found.offset(), found.leaderEpoch());
-            return isHighWatermarkBehind ? FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE)
-                    : FoundOffset.of(-1, -1, -1);
+            FoundOffset found = log.attempt(local.pendingReader("lookups by time", false),
+                    () -> search(log, query, isHighWatermarkBehind));
+            return found == null ? FoundOffset.PENDING : found;
         } catch (DamagedLogException e) {
             if (local.awaitRepair(e.damage()))
                 return FoundOffset.PENDING;
             LOG.error("Failed to look up a timestamp in {}: {}", log.directory(), e.getMessage());
             return FoundOffset.failed(Errors.CORRUPT_MESSAGE);
         }
+    }
+
+    private static FoundOffset search(PartitionLog log, OffsetQuery query, boolean isHighWatermarkBehind)
+            throws DamagedLogException {
+        TimestampLookup lookup = new TimestampLookup(log);
+        if (!lookup.readTimestamps())
+            return FoundOffset.SEARCH_UNFINISHED;
+        TimestampedOffset found = query.timestampMs() == OffsetQuery.MAX_TIMESTAMP
+                ? lookup.ofMaxTimestamp()
+                : lookup.firstAtOrAfter(query.timestampMs());
+        if (found != null && found.offset() < bound(log, query))
+            return FoundOffset.of(found.timestampMs(), found.offset(), found.leaderEpoch());
+        return isHighWatermarkBehind ? FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE)
+                : FoundOffset.of(-1, -1, -1);
     }
 }

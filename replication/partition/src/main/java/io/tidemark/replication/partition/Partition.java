@@ -63,11 +63,11 @@ public final class Partition {
     public Partition(ReplicaContext context, TopicIdPartition partition, PartitionLog log,
             LogDirectory directory, int minInsyncReplicas) {
         this.context = context;
+        this.pendingFetches = new PendingFetches(context.limits().maxWaitingFetches());
         this.local = new LocalReplica(context.jobs(), context.repairs(), partition, log, directory,
-                minInsyncReplicas, this::flushed);
+                minInsyncReplicas, this::flushed, pendingFetches::wake);
         this.traffic = new ReplicaTraffic(context.traffic().of(partition),
                 new ReplicaThrottle(context.throttles(), partition));
-        this.pendingFetches = new PendingFetches(context.limits().maxWaitingFetches());
         this.role = new CurrentRole(context, local, traffic, pendingFetches, this::isLogHeld, this::mayLead,
                 () -> context.fetches().readyToFetch(this));
         this.jobs = new LogJobs(context.jobs(), local, role);

@@ -1,10 +1,14 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.cold.CacheMiss;
+import io.tidemark.replication.cold.ColdReader;
+import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.Damage;
+import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRead.Damaged;
 import io.tidemark.replication.record.LogRead.Nothing;
@@ -54,6 +58,32 @@ final class PartitionReads {
 
     /** Reads for a reader whose leader epoch has been checked. */
     static FetchedPartition read(LocalReplica local, PartitionFetch fetch, boolean atLeastOneBatch) {
+        if (local.isLoading(fetch))
+            return answer(local.log(), null, List.of(), null, Rest.LOADING);
+        Object id = fetch.reader() instanceof FetchReader.Follower follower ? follower.brokerId()
+                : fetch.reader();
+        boolean isLive = fetch.reader() instanceof FetchReader.Repair
+                || local.log().isNearEnd(fetch.fetchOffset());
+        FetchedPartition read = read(local, fetch, atLeastOneBatch, local.pendingReader(id, isLive));
+        if (read.isLoading())
+            local.awaitLoad(fetch);
+        return read;
+    }
+
+    /** @param reader waits for the records if they are not cached */
+    static FetchedPartition read(LocalReplica local, PartitionFetch fetch, boolean atLeastOneBatch,
+            ColdReader reader) {
+        try {
+            FetchedPartition cached = local.log().attempt(reader,
+                    () -> readCached(local, fetch, atLeastOneBatch));
+            return cached != null ? cached : answer(local.log(), null, List.of(), null, Rest.LOADING);
+        } catch (DamagedLogException e) {
+            return damaged(local, fetch, e.damage()); // outside the attempt, which must not abandon a repair
+        }
+    }
+
+    private static FetchedPartition readCached(LocalReplica local, PartitionFetch fetch,
+            boolean atLeastOneBatch) throws DamagedLogException {
         PartitionLog log = local.log();
         FetchedPartition divergence = checkLastFetched(log, fetch);
         if (divergence != null)
@@ -72,7 +102,7 @@ final class PartitionReads {
     }
 
     private static FetchedPartition readAll(LocalReplica local, PartitionFetch fetch, long end,
-            boolean atLeastOneBatch) {
+            boolean atLeastOneBatch) throws DamagedLogException {
         // Under load most partitions of a follower's session find the response full, and need no lookup for that.
         if (fetch.maxBytes() == 0 && !atLeastOneBatch && fetch.fetchOffset() < end
                 && fetch.fetchOffset() >= local.log().logStartOffset())
@@ -82,16 +112,17 @@ final class PartitionReads {
     }
 
     private static FetchedPartition readRecords(LocalReplica local, PartitionFetch fetch, long end,
-            boolean atLeastOneBatch) {
+            boolean atLeastOneBatch) throws DamagedLogException {
         Damage missing = isReadCommitted(fetch) && fetch.fetchOffset() >= local.log().logStartOffset()
                 ? new LogRestoration(local.log()).missingAbortMarkers(fetch.fetchOffset()) : null;
         if (missing != null)
-            return damaged(local, fetch, missing);
+            throw new DamagedLogException(missing);
         return answer(local, fetch, end,
                 local.log().readRecords(fetch.fetchOffset(), end, fetch.maxBytes(), atLeastOneBatch));
     }
 
-    private static FetchedPartition answer(LocalReplica local, PartitionFetch fetch, long end, LogRead read) {
+    private static FetchedPartition answer(LocalReplica local, PartitionFetch fetch, long end, LogRead read)
+            throws DamagedLogException {
         PartitionLog log = local.log();
         return switch (read) {
             case Records(LogRegion region) -> answer(log, null, aborted(log, fetch, region), region,
@@ -102,7 +133,7 @@ final class PartitionReads {
                 case BATCH_TOO_LARGE -> Rest.BATCH_TOO_LARGE;
             });
             case OutOfRange(long start, long _) -> FetchedPartition.failed(Errors.OFFSET_OUT_OF_RANGE, start);
-            case Damaged(Damage damage) -> damaged(local, fetch, damage);
+            case Damaged(Damage damage) -> throw new DamagedLogException(damage);
         };
     }
 
@@ -163,7 +194,12 @@ final class PartitionReads {
 
     private static List<AbortedTransaction> aborted(PartitionLog log, PartitionFetch fetch,
             LogRegion region) {
-        return isReadCommitted(fetch) ? log.abortedTransactions(fetch.fetchOffset(), region) : List.of();
+        try {
+            return isReadCommitted(fetch) ? log.abortedTransactions(fetch.fetchOffset(), region) : List.of();
+        } catch (CacheMiss | LogOfflineException e) {
+            region.release();
+            throw e;
+        }
     }
 
     private static boolean isReadCommitted(PartitionFetch fetch) {

@@ -1,5 +1,6 @@
 package io.tidemark.replication.repair;
 
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.LogRestoration;
@@ -7,6 +8,7 @@ import io.tidemark.replication.log.LogRestoration.BatchStart;
 import io.tidemark.replication.log.LogRestoration.Expected;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
@@ -130,11 +132,21 @@ final class RepairAttempt {
             }
             restoration.beginRepair();
             isHoldingSegments = true;
-            BatchStart start = restoration.startBefore(found, place.damage.position());
-            @Nullable
-            DamagedRange[] range = {null};
-            onIo(() -> range[0] = locate(found, start), () -> onLocated(found, range[0]));
+            findStart(found);
         });
+    }
+
+    private void findStart(Expected found) {
+        ColdReader reader = new ColdReader("repairs", ReadPriority.LIVE, () -> {
+            if (!isOver)
+                onLog(() -> findStart(found));
+        });
+        BatchStart start = log.attempt(reader,
+                () -> new LogRestoration(log).startBefore(found, place.damage.position()));
+        @Nullable
+        DamagedRange[] range = {null};
+        if (start != null)
+            onIo(() -> range[0] = locate(found, start), () -> onLocated(found, range[0]));
     }
 
     /** Searches on the disk, and then in the page cache, which may differ. */

@@ -1,16 +1,23 @@
 package io.tidemark.replication.replica;
 
 import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.GroupCommit;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.repair.RepairPorts;
 import io.tidemark.replication.repair.ReplicaRepair;
+import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.space.Room;
 import java.util.concurrent.Executor;
+import java.io.IOException;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This broker's replica: its log, the disk under it, and the offset up to which it counts as replicated. With
@@ -22,6 +29,7 @@ public final class LocalReplica {
     private final ReplicaRepair repair;
     private final Runnable onFlushed;
     private final DiskShare diskShare;
+    private final Runnable wakeReaders;
     private PartitionLog log;
     private LogDirectory directory;
     private GroupCommit flushes;
@@ -30,16 +38,24 @@ public final class LocalReplica {
     /** The size of the segments that stay only because they are not in remote storage yet, as last counted. */
     private long backlogBytes;
 
+    /** The last fetch that has had to wait for a load, until one has ended. */
+    private @Nullable PartitionFetch loading;
+
     /**
      * @param minInsyncReplicas {@code min.insync.replicas}
      * @param onFlushed runs after each flush, successful or not
+     * @param wakeReaders wakes the pending fetches
      */
     public LocalReplica(JobContext context, RepairPorts repairs, TopicIdPartition id, PartitionLog log,
-            LogDirectory directory, int minInsyncReplicas, Runnable onFlushed) {
+            LogDirectory directory, int minInsyncReplicas, Runnable onFlushed, Runnable wakeReaders) {
         this.context = context;
         this.id = id;
         this.repair = new ReplicaRepair(repairs);
         this.onFlushed = onFlushed;
+        this.wakeReaders = () -> {
+            loading = null;
+            wakeReaders.run();
+        };
         this.log = log;
         this.directory = directory;
         this.diskShare = new DiskShare(context.clock(), this::writes);
@@ -63,6 +79,7 @@ public final class LocalReplica {
     /** Switches to another log in another directory. No flush of the previous log runs or starts. */
     void moved(PartitionLog newLog, LogDirectory newDirectory) {
         releaseBacklog();
+        loading = null;
         log = newLog;
         directory = newDirectory;
         flushes = flushesOf(newLog);
@@ -78,6 +95,32 @@ public final class LocalReplica {
     /** Returns {@code min.insync.replicas}, but at most the number of replicas. */
     public int minInsyncReplicas(int replicationFactor) {
         return Math.min(minInsyncReplicas, replicationFactor);
+    }
+
+    // ---- cold reads
+
+    /** Returns a reader that waits among the partition's pending fetches. */
+    public ColdReader pendingReader(Object readerId, boolean isLive) {
+        return new ColdReader(readerId, isLive ? ReadPriority.LIVE : ReadPriority.BACKFILL, wakeReaders);
+    }
+
+    /** Notes that a fetch by a {@link #pendingReader} waits for a load. */
+    public void awaitLoad(PartitionFetch fetch) {
+        loading = fetch;
+    }
+
+    /**
+     * Whether another attempt for a fetch would be in vain. A consumer without a session asks for all its partitions
+     * again whenever one has had records.
+     */
+    public boolean isLoading(PartitionFetch fetch) {
+        return loading != null && fetch.reader() instanceof FetchReader.Consumer
+                && fetch.reader().equals(loading.reader()) && fetch.fetchOffset() == loading.fetchOffset();
+    }
+
+    /** Runs a step of a job that reads the log on an I/O thread, after the readers that wait for its disk had a turn. */
+    void afterReaders(JobContext.BlockingWork step, Consumer<@Nullable IOException> then) {
+        log.owner().coldReads().yieldToReaders(log.directory(), () -> context.onIo(step, then));
     }
 
     // ---- flushes
@@ -147,10 +190,12 @@ public final class LocalReplica {
     }
 
     /** Called when records may have left the start of the log: forgets their damage, and counts the backlog again. */
-    void trimmed() {
+    void trimmed(ColdReader reader) {
         repair.onDeleted();
-        reportBacklog(log.config().tiering().isUploading()
-                ? log.sizeInBytes() - log.sizeFrom(log.backlogEndOffset()) : 0);
+        Long bytes = log.attempt(reader, () -> log.config().tiering().isUploading()
+                ? log.sizeInBytes() - log.sizeFrom(log.backlogEndOffset()) : 0L);
+        if (bytes != null)
+            reportBacklog(bytes);
     }
 
     /** Stops counting its backlog for the disk, because the replica ends or leaves that disk. */

@@ -1,5 +1,6 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
@@ -7,6 +8,7 @@ import io.tidemark.replication.space.Room;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,7 @@ public final class LogTrimming {
     private final Runnable onStartAdvanced;
     private final Consumer<LogOfflineException> onFailure;
     private final Runnable onDurable;
+    private final ColdReader reader;
 
     private boolean awaitsFlush;
     private boolean isCommitting;
@@ -34,15 +37,17 @@ public final class LogTrimming {
      *     log start offset
      * @param onFailure called on the shard when the disk under the replica's log has failed
      * @param onDurable runs on the shard when a later log start offset is durable, or the log has gone offline
+     * @param onLoaded applies the retention again, after the timestamps that it needs have been loaded
      */
     public LogTrimming(JobContext context, LocalReplica local, Runnable onStartAdvanced,
             Consumer<LogOfflineException> onFailure,
-            Runnable onDurable) {
+            Runnable onDurable, Runnable onLoaded) {
         this.context = context;
         this.local = local;
         this.onStartAdvanced = onStartAdvanced;
         this.onFailure = onFailure;
         this.onDurable = onDurable;
+        this.reader = ColdReader.background(onLoaded);
         reportedStart = local.log().durableLogStartOffset();
     }
 
@@ -59,7 +64,7 @@ public final class LogTrimming {
      */
     public void applyRetention(boolean isLeader) {
         local.log().expireProducers();
-        delete(local.log()::applyRetention);
+        delete(() -> local.log().attempt(reader, local.log()::applyRetention));
         if (isLeader && local.isBacklogExcessive() && local.log().config().tiering().backlog().deletes())
             deleteBacklog();
         awaitsFlush = local.log().flushing().hasClosedUnflushed();
@@ -68,7 +73,8 @@ public final class LogTrimming {
     }
 
     private void deleteBacklog() {
-        long end = Math.min(local.log().backlogEndOffset(), local.log().lastStableOffset());
+        Long backlogEnd = local.log().attempt(reader, local.log()::backlogEndOffset);
+        long end = backlogEnd == null ? 0 : Math.min(backlogEnd, local.log().lastStableOffset());
         if (end <= local.log().logStartOffset())
             return;
         LOG.error(
@@ -83,12 +89,14 @@ public final class LogTrimming {
         return awaitsFlush;
     }
 
-    private void delete(Supplier<SegmentDeletion> removal) {
+    private void delete(Supplier<@Nullable SegmentDeletion> removal) {
         long startBefore = local.log().logStartOffset();
-        deleteFiles(removal.get());
+        SegmentDeletion deletion = removal.get();
+        if (deletion != null)
+            deleteFiles(deletion);
         if (local.log().logStartOffset() != startBefore)
             onStartAdvanced.run();
-        local.trimmed();
+        local.trimmed(reader);
         commitLogStart();
     }
 

@@ -1,5 +1,7 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.replication.cold.ColdReader;
+import io.tidemark.replication.pages.ReadPriority;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,12 @@ final class MoveSteps {
             then.run();
         if (!isWorking && !isPaused && !isStopped)
             advance.run();
+    }
+
+    /** Returns a reader that takes the next step after its load; a live one if appends wait for the move. */
+    ColdReader reader(boolean isLive) {
+        return isLive ? new ColdReader(this, ReadPriority.LIVE, this::step)
+                : ColdReader.background(this::step);
     }
 
     void stepIn(long ms) {

@@ -1,5 +1,6 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.compaction.LogCleaning;
 import io.tidemark.replication.compaction.LogCleaning.Stage;
 import io.tidemark.replication.log.DirtyPart;
@@ -26,6 +27,13 @@ public final class ReplicaCleaning implements LogJob {
 
     private final JobContext context;
     private final LocalReplica local;
+    private final ColdReader reader = ColdReader.background(this::onLoaded);
+
+    /**
+     * Whether a compaction was found due after a load. Until it begins, checks only repeat lookups of names. They are no
+     * attempts: on a system that does not tell what is cached, each would end in another load.
+     */
+    private boolean isLoadedAndDue;
     private final BooleanSupplier mayBegin;
     private final Consumer<LogOfflineException> onFailure;
     private final List<Runnable> whenStopped = new ArrayList<>(0);
@@ -56,13 +64,19 @@ public final class ReplicaCleaning implements LogJob {
         if (cleaning != null || local.log().isOffline() || !mayBegin.getAsBoolean())
             return null;
         try {
-            DirtyPart found = local.log().dirtyPart();
+            DirtyPart found = isLoadedAndDue ? local.log().dirtyPart()
+                    : local.log().attempt(reader, local.log()::dirtyPart);
+            isLoadedAndDue &= found != null;
             local.flushIfDue();
             return found;
         } catch (LogOfflineException e) {
             onFailure.accept(e);
             return null;
         }
+    }
+
+    private void onLoaded() {
+        isLoadedAndDue = dirtyPart() != null;
     }
 
     /** Starts a compaction if there is still something to do; {@code whenEnded} runs in any case. */
@@ -72,6 +86,7 @@ public final class ReplicaCleaning implements LogJob {
             whenEnded.run();
             return;
         }
+        isLoadedAndDue = false;
         config = shared;
         onEnd = whenEnded;
         beganMs = context.nowMs();
@@ -178,7 +193,7 @@ public final class ReplicaCleaning implements LogJob {
 
     private void onIo(JobContext.BlockingWork work, Consumer<@Nullable IOException> then) {
         working = true;
-        context.onIo(work, failure -> {
+        local.afterReaders(work, failure -> {
             working = false;
             then.accept(failure);
         });

@@ -187,7 +187,11 @@ final class ReplicaMoving implements LogJob {
             steps.stepIn(waitMs);
             return;
         }
-        switch (now.nextChunk(local.log(), isVerifying)) {
+        switch (local.log().attempt(steps.reader(hold.isActive()),
+                () -> now.nextChunk(local.log(), isVerifying))) {
+            case null -> {
+                // The load takes the next step.
+            }
             case LogRead.Records(LogRegion region) when region.bytes() > HOLD_THRESHOLD_BYTES
                     || !local.log().isInActiveSegment(now.logEndOffset()) ->
                 copy(now, region);
@@ -223,7 +227,11 @@ final class ReplicaMoving implements LogJob {
 
     /** Copies the rest of a held log, and then replaces the log with the copy. */
     private void finish(MoveCopy now) {
-        switch (now.nextChunk(local.log(), isVerifying)) {
+        switch (local.log().attempt(steps.reader(hold.isActive()),
+                () -> now.nextChunk(local.log(), isVerifying))) {
+            case null -> {
+                // The load takes the next step.
+            }
             case LogRead.Records(LogRegion region) -> copy(now, region);
             case LogRead.Nothing _ -> takeOver(now);
             case LogRead.OutOfRange _ -> steps.onIo(now.restart(local.log()));

@@ -166,7 +166,7 @@ public final class ReplicaScrubbing implements LogJob {
         @Nullable
         DamagedRange[] found = {null};
         working = true;
-        context.onIo(() -> found[0] = current.step(PIECE_BYTES), failure -> returned(() -> {
+        local.afterReaders(() -> found[0] = current.step(PIECE_BYTES), failure -> returned(() -> {
             now.read(Math.max(0, current.position() - before));
             if (found[0] != null)
                 repair(now, current, found[0]);

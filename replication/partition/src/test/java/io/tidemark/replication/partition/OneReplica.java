@@ -2,10 +2,12 @@ package io.tidemark.replication.partition;
 
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.metadata.IsrMember;
@@ -13,6 +15,7 @@ import io.tidemark.replication.metadata.IsrProposal;
 import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.pages.ReadThreads;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.replication.replica.ReplicationLimits;
@@ -71,6 +74,8 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     public final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     final ReplicationThrottles throttles = new ReplicationThrottles(scheduler.clock(), 11, 1_000);
     public final SimulatedDisk disk = new SimulatedDisk(1).withClock(scheduler.clock());
+    /** The tasks for the read threads, which the test runs. There are none unless it evicts something. */
+    public final Queue<Runnable> loads = new ArrayDeque<>();
     public final Queue<Proposed> proposed = new ArrayDeque<>();
     final Map<Integer, Long> registered = new HashMap<>(Map.of(SELF, 10L, 2, 20L, 3, 30L));
     /** The brokers in the rack {@code near}. */
@@ -139,8 +144,12 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     private LogStore openStore() {
-        return SimulatedReplicas.store(SELF, disk, scheduler.clock(), new SeededRandomness(1),
-                new FailingFaultHandler(), 10, config, paths);
+        ColdReads cold = ColdReads.of(shard, disk, scheduler.clock(),
+                _ -> new ReadThreads(loads::add, loads::add));
+        return SimulatedReplicas.store(SELF,
+                new LogEnvironment(disk, scheduler.clock(), new SeededRandomness(1),
+                        new FailingFaultHandler(), 10).with(cold),
+                config, paths);
     }
 
     public ReplicaContext context() {

@@ -13,10 +13,20 @@ public final class RepairReads {
 
     /** Returns the batches of the range, or null if the replica does not have them intact. */
     public static @Nullable FetchedBatches read(Partition other, RepairRequest request) {
-        FetchedPartition found = other
-                .fetch(new PartitionFetch(new FetchReader.Repair(), request.firstOffset(),
-                        PartitionFetch.NO_EPOCH, PartitionFetch.NO_EPOCH, request.maxBytes()), true);
+        FetchedPartition found = fetch(other, request);
         return found.records() == null ? null
                 : FetchedBatches.copyOf(History.bytes(found.records()), request.endOffset());
+    }
+
+    /** Returns whether a broker's fetch would wait for the disk. */
+    static boolean isLoading(Partition other, RepairRequest request) {
+        FetchedPartition found = fetch(other, request);
+        found.release();
+        return found.isLoading();
+    }
+
+    private static FetchedPartition fetch(Partition other, RepairRequest request) {
+        return other.fetch(new PartitionFetch(new FetchReader.Repair(), request.firstOffset(),
+                PartitionFetch.NO_EPOCH, PartitionFetch.NO_EPOCH, request.maxBytes()), true);
     }
 }

@@ -39,6 +39,7 @@ final class ReplicationSimulation {
     private static final long CONVERGE_MS = 30_000;
 
     final ReplicationSeed seed;
+    final boolean evictsPages;
     final TopicIdPartition partition = new TopicIdPartition(Uuid.fromString("AAAAAAAAAAAAAAAAAAAAAQ"), 0,
             "t");
     final SimulatedScheduler scheduler;
@@ -65,6 +66,12 @@ final class ReplicationSimulation {
     private int fullDisks;
 
     ReplicationSimulation(long number) {
+        this(number, false);
+    }
+
+    /** @param evictsPages whether the page caches are emptied again and again */
+    ReplicationSimulation(long number, boolean evictsPages) {
+        this.evictsPages = evictsPages;
         this.seed = ReplicationSeed.of(number);
         this.random = new SeededRandomness(number).fork("replication");
         this.scheduler = new SimulatedScheduler(number);

@@ -34,6 +34,11 @@ class ReplicationSimulationTest {
         }
     }
 
+    @Test
+    void noRecordIsLostOrChangedWhilePagesAreEvicted() {
+        Seeds.forEach("replication", 25, 1_000, seed -> new ReplicationSimulation(seed, true).run());
+    }
+
     private void run(long seed) {
         ReplicationSimulation simulation = new ReplicationSimulation(seed);
         simulation.run();

@@ -1,11 +1,15 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.metadata.IsrProposal;
 import io.tidemark.replication.metadata.IsrProposer;
+import io.tidemark.replication.pages.ReadThreads;
 import io.tidemark.replication.shard.ShardPartitions;
 import io.tidemark.replication.space.DiskSpace;
 import io.tidemark.replication.throttle.ReplicationThrottles;
@@ -32,6 +36,8 @@ final class SimulatedBroker {
     private static final long HEARTBEAT_MS = 100;
     private static final long CHECK_MS = 60;
     private static final long CHECKPOINT_MS = 400;
+    private static final int READ_DELAY_MS = 10;
+    private static final int EVICTION_MS = 50;
 
     /** More than a simulation writes. */
     private static final long DISK_BYTES = 1L << 40;
@@ -82,14 +88,22 @@ final class SimulatedBroker {
                     simulation.faults, this, this, fetcher, simulation.seed.limits(),
                     new ReplicationThrottles(simulation.scheduler.clock(), 1, 1))
                     .with(repairs, (_, hasDamage) -> isDamaged = hasDamage);
-            store = SimulatedReplicas.store(id, disk, simulation.scheduler.clock(), random, simulation.faults,
-                    6,
-                    simulation.seed.log(), List.of(Path.of("/data")));
+            store = SimulatedReplicas.store(id, logEnvironment(), simulation.seed.log(),
+                    List.of(Path.of("/data")));
             partition = SimulatedReplicas.open(context, store, simulation.partition,
                     simulation.seed.minInsync());
             sessions = new SimulatedFetchSessions(shard, partition);
             partitions = UnscrubbedPartitions.of(context, Long.MAX_VALUE, null);
             shard.execute(() -> partitions.add(partition));
+        }
+
+        private LogEnvironment logEnvironment() {
+            Clock clock = simulation.scheduler.clock();
+            LogEnvironment owner = new LogEnvironment(disk, clock, random, simulation.faults, 6);
+            if (!simulation.evictsPages)
+                return owner;
+            Executor reads = process.pool("read-" + id + "." + incarnations, 2, 3, READ_DELAY_MS);
+            return owner.with(ColdReads.of(shard, disk, clock, _ -> new ReadThreads(reads, reads)));
         }
 
         SimulatedBroker broker() {
@@ -117,6 +131,10 @@ final class SimulatedBroker {
             every(CHECK_MS, () -> partition.checkLag(false));
             every(CHECK_MS, fetcher::poll);
             every(CHECKPOINT_MS, store::checkpoint);
+            if (simulation.evictsPages) {
+                every(EVICTION_MS + random.nextInt(10 * EVICTION_MS), disk.pageCache()::evictPages);
+                every(CHECKPOINT_MS, disk.pageCache()::evictNames);
+            }
         }
 
         private void every(long ms, Runnable task) {

@@ -66,6 +66,10 @@ final class SimulatedRepairs implements RepairSource {
             SimulatedBroker.Incarnation other = simulation().broker(id).incarnation();
             if (other == null)
                 return;
+            if (simulation().evictsPages && RepairReads.isLoading(other.partition, request)) {
+                other.shard.schedule(1, () -> serve(id, isAnswered));
+                return;
+            }
             FetchedBatches copy = RepairReads.read(other.partition, request);
             simulation().send(id, own(), () -> {
                 if (isAnswered[0] || damaged.isOver())

@@ -48,10 +48,16 @@ public final class SimulatedReplicas {
      */
     public static LogStore store(int brokerId, SimulatedDisk disk, Clock clock, SeededRandomness random,
             FaultHandler faults, int openSegments, LogConfig config, List<Path> directories) {
-        LogEnvironment owner = new LogEnvironment(disk, clock, random, faults, openSegments);
+        return store(brokerId, new LogEnvironment(disk, clock, random, faults, openSegments), config,
+                directories);
+    }
+
+    static LogStore store(int brokerId, LogEnvironment owner, LogConfig config, List<Path> directories) {
         try {
             return LogStore.open(
-                    new LogStore.Setup(disk, clock, random, faults, _ -> owner, _ -> config, 1), directories,
+                    new LogStore.Setup(owner.disk(), owner.clock(), owner.randomness(), owner.faultHandler(),
+                            _ -> owner, _ -> config, 1),
+                    directories,
                     brokerId, "cluster");
         } catch (LogDirectoryRefusedException e) {
             throw new AssertionError(e);

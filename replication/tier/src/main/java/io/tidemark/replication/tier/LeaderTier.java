@@ -3,6 +3,7 @@ package io.tidemark.replication.tier;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.LogRestoration.Expected;
@@ -64,6 +65,7 @@ public final class LeaderTier {
     private final RemotePartition objects;
     private final RemoteCleaner cleaner;
     private final Replica replica;
+    private final ColdReader reader = ColdReader.background(this::step);
     private final Backoff backoff;
     private final long epochStartOffset;
     private @Nullable RemoteLog remote;
@@ -193,8 +195,14 @@ public final class LeaderTier {
         hasJustDeleted = false;
         if (mayDelete)
             deleteUnlisted(known);
-        else if (!replaceDamaged(known) && !upload(known) && !compact(known))
+        else if (!uploadOrLoad(known) && !compact(known))
             rest(known);
+    }
+
+    /** Begins an upload, or a load after which the next step is taken; returns false if no upload is due. */
+    private boolean uploadOrLoad(RemoteLog known) throws DamagedLogException {
+        Boolean isDue = replica.log().attempt(reader, () -> replaceDamaged(known) || upload(known));
+        return isDue == null || isDue;
     }
 
     private void rest(RemoteLog known) {

@@ -288,7 +288,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             if (replica == FetchRequest.DEBUGGING_CONSUMER_ID)
                 return new FetchReader.Repair();
             return new FetchReader.Consumer(body.isolationLevel() == READ_COMMITTED,
-                    request.version() < FIRST_WITH_FOLLOWERS_FOR_CONSUMERS, location);
+                    request.version() < FIRST_WITH_FOLLOWERS_FOR_CONSUMERS, location, fetches.hashCode());
         }
 
         private void fetch(FetchSession from, int sessionId, int maxWaitMs) {

@@ -12,8 +12,8 @@ import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.UnreadRange;
 import io.tidemark.replication.partition.Partition;
-import java.util.ArrayList;
-import java.util.Iterator;
+import io.tidemark.replication.record.NextRecordTime;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +24,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the questions about groups in NodeStatus. An answer that could be incomplete is left out. Safe on any thread. */
 public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
-    private static final int RANGES_PER_TASK = 64;
-
     public void addTo(NodeStatusResponse.Builder response, GroupsRequest request, Runnable done) {
         switch (request.getQuestionCase()) {
             case REBALANCES_OF -> groups.queryAll(
@@ -72,25 +71,24 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
                         .of(new TopicPartition(each.getTopic(), each.getPartition()))));
         FanOut.<ShardReplicas, List<UnreadRange>>run(broker.replicas().shards(),
                 (shard, found) -> shard.shard()
-                        .dispatch(() -> search(shard, byShard.getOrDefault(shard, List.of()).iterator(),
-                                new ArrayList<>(), found), () -> found.accept(List.of())),
+                        .dispatch(() -> search(shard, byShard.getOrDefault(shard, List.of()), found),
+                                () -> found.accept(List.of())),
                 all -> {
                     all.forEach(response.getGroupsBuilder()::addAllUnread);
                     done.run();
                 });
     }
 
-    private void search(ShardReplicas shard, Iterator<UnreadRange> left, List<UnreadRange> found,
-            Consumer<List<UnreadRange>> done) {
-        for (int i = 0; i < RANGES_PER_TASK && left.hasNext(); i++)
-            search(shard, left.next()).ifPresent(found::add);
-        if (left.hasNext())
-            shard.shard().schedule(0, () -> search(shard, left, found, done));
-        else
-            done.accept(found);
+    private void search(ShardReplicas shard, List<UnreadRange> ranges, Consumer<List<UnreadRange>> done) {
+        Map<RecordSearches.Search, UnreadRange> searches = new LinkedHashMap<>();
+        for (UnreadRange range : ranges)
+            searchOf(shard, range).ifPresent(search -> searches.put(search, range));
+        new ShardRecordSearch(shard, searches.keySet(), found -> done.accept(searches.entrySet().stream()
+                .flatMap(each -> withTime(each.getValue(), found.get(each.getKey())).stream()).toList()))
+                .run();
     }
 
-    private Optional<UnreadRange> search(ShardReplicas shard, UnreadRange range) {
+    private Optional<RecordSearches.Search> searchOf(ShardReplicas shard, UnreadRange range) {
         TopicImage topic = broker.images().get().topics().topic(range.getTopic());
         if (topic == null
                 || !(shard.find(new TopicIdPartition(topic.id(), range.getPartition(),
@@ -98,9 +96,11 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
                 || range.getFrom() < partition.log().logStartOffset() || range.getFrom() >= range.getTo()
                 || range.getTo() > partition.log().highWatermark())
             return Optional.empty();
-        return RecordSearches
-                .search(new RecordSearches.Search(partition.id(), range.getFrom(), range.getTo()), partition)
-                .map(RecordSearches.Found::time)
+        return Optional.of(new RecordSearches.Search(partition.id(), range.getFrom(), range.getTo()));
+    }
+
+    private static Optional<UnreadRange> withTime(UnreadRange range, @Nullable NextRecordTime found) {
+        return Optional.ofNullable(found)
                 .filter(time -> time.hasRecord() ? time.timestampMs() >= 0 : time.to() >= range.getTo())
                 .map(time -> (time.hasRecord() ? range.toBuilder().setNextRecordMs(time.timestampMs())
                         : range.toBuilder().setWithoutRecords(true)).build());

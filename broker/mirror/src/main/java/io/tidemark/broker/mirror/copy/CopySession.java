@@ -169,6 +169,8 @@ final class CopySession {
         batches.skipBelow(end() - 1);
         if (batches.isEmpty())
             return isAll && batches.highWatermark() == end();
+        if (leader.isLastBatchLoading())
+            return false; // the next response is compared
         RecordBatch own = leader.lastBatch();
         if (own == null || batches.first().baseOffset() >= end() || batches.beginsWith(own))
             return confirm();

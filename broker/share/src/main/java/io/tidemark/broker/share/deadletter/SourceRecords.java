@@ -3,6 +3,7 @@ package io.tidemark.broker.share.deadletter;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.Damage;
@@ -74,7 +75,12 @@ final class SourceRecords {
             return;
         }
         try {
-            switch (partition.log().locate(wanted.first(), READ_BYTES)) {
+            LogRead read = partition.log().attempt(
+                    ColdReader.background(() -> locate(partition, wanted, callback)),
+                    () -> partition.log().locate(wanted.first(), READ_BYTES));
+            if (read == null)
+                return;
+            switch (read) {
                 case LogRead.Records(LogRegion region) -> onIo(partition, region, wanted, callback);
                 case LogRead.OutOfRange(long start, long _) when start > wanted.first() ->
                     fetchRemote(partition, wanted, callback);

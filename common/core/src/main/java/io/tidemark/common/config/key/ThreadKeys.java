@@ -27,8 +27,8 @@ public final class ThreadKeys {
                     values -> Math.max(MIN_DEFAULT_DISK_THREADS,
                             DISK_THREADS_PER_SHARD * values.get(NUM_SHARDS)))
             .between(2, MAX_DISK_THREADS).served().own()
-            .doc("The most threads that wait for disks at once: to flush, to open logs and to read what is not in "
-                    + "the page cache. An idle one ends.");
+            .doc("The most threads that wait for disks at once: to flush, to open logs and to compact them."
+                    + " An idle one ends.");
     public static final ConfigKey<Integer> PLUGIN_TIMEOUT_MS = TABLE.ms("plugin.timeout.ms", 10_000)
             .atLeast(1)
             .served().own()

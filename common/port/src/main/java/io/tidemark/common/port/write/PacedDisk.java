@@ -169,4 +169,7 @@ public final class PacedDisk implements Disk {
     public String mountId(Path path) {
         return disk.mountId(path);
     }
+
+    @Override
+    public boolean isNameCached(Path path) { return disk.isNameCached(path); }
 }

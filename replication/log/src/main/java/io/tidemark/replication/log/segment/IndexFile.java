@@ -54,6 +54,7 @@ public final class IndexFile {
         this.perBlock = LogEnvironment.SCRATCH_BYTES / width;
         Disk disk = files.environment().disk();
         Path path = path();
+        files.environment().coldReads().requireName(path);
         this.written = disk.exists(path) ? (int) (disk.size(path) / width) : 0;
     }
 
@@ -197,7 +198,8 @@ public final class IndexFile {
     /** Reads the written entries from {@code from} to {@code to - 1} into the scratch buffer. */
     private ByteBuffer readBlock(int from, int to) throws IOException {
         ByteBuffer block = files.environment().scratch().limit((to - from) * width);
-        int read = file(false).read(block, (long) from * width);
+        int read = files.environment().coldReads().scan(shared(false), (long) written * width)
+                .read(block, (long) from * width, block.limit());
         if (read < block.limit())
             throw new IOException("the index " + path() + " was truncated");
         return block;
@@ -249,6 +251,10 @@ public final class IndexFile {
     }
 
     private DiskFile file(boolean forAppend) throws IOException {
+        return shared(forAppend).file();
+    }
+
+    private SharedFile shared(boolean forAppend) throws IOException {
         SharedFile file = open;
         if (file != null && forAppend && !openForAppend) {
             release();
@@ -256,12 +262,12 @@ public final class IndexFile {
         }
         if (file == null) {
             Disk.Mode mode = forAppend ? Disk.Mode.APPEND : Disk.Mode.READ;
-            file = new SharedFile(files.environment().disk().open(path(), mode));
+            file = files.open(path(), mode);
             if (forAppend)
                 file.file().truncate((long) written * width);
             open = file;
             openForAppend = forAppend;
         }
-        return file.file();
+        return file;
     }
 }

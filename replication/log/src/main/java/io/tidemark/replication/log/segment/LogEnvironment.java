@@ -4,6 +4,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.record.BatchScanner;
 import java.nio.ByteBuffer;
@@ -34,6 +35,7 @@ public final class LogEnvironment {
     private final IntFunction<ByteBuffer> allocator;
     private final ByteBuffer scratch;
     private @Nullable ByteBuffer window;
+    private ColdReads coldReads = ColdReads.BLOCKING;
 
     /** Creates the environment of an owner without a budget. */
     public LogEnvironment(Disk disk, Clock clock, Randomness randomness, FaultHandler faultHandler,
@@ -66,6 +68,16 @@ public final class LogEnvironment {
     public LogEnvironment forTask(int maxOpenSegments) {
         return new LogEnvironment(disk, clock, randomness, faultHandler, maxOpenSegments, null,
                 ByteBuffer::allocate);
+    }
+
+    /** Makes this the environment of a shard, which must not wait for reads. Called before it has any log. */
+    public LogEnvironment with(ColdReads ofShard) {
+        coldReads = ofShard;
+        return this;
+    }
+
+    public ColdReads coldReads() {
+        return coldReads;
     }
 
     public Disk disk() {

@@ -3,12 +3,15 @@ package io.tidemark.replication.log.segment;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.cold.ColdReads;
+import io.tidemark.replication.pages.CachedPages;
 import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.producer.TransactionIndexSummary;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
+import io.tidemark.replication.record.FileBytes;
 import io.tidemark.replication.record.RecentBatches;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.SharedFile;
@@ -136,6 +139,11 @@ public final class Segment {
         return trustedFrom;
     }
 
+    /** Called when bytes before a position have left the page cache, so that they may have rotted. */
+    void distrustBefore(int position) {
+        trustedFrom = Math.max(trustedFrom, position);
+    }
+
     /** Called when a recovery has checked all batches of the segment, and found no damage. */
     public void markVerified() {
         trustedFrom = 0;
@@ -214,7 +222,37 @@ public final class Segment {
 
     /** Returns a header scanner from the beginning up to the written size; it uses the scratch buffer. */
     public BatchScanner headers() throws IOException {
-        return BatchScanner.ofHeaders(openLog(false).file(), writtenSize, files.environment().scratch());
+        return BatchScanner.ofHeaders(bytes(), writtenSize, files.environment().scratch());
+    }
+
+    /** Returns the written bytes for one scan. */
+    public FileBytes bytes() throws IOException {
+        return files.environment().coldReads().scan(openLog(false), writtenSize);
+    }
+
+    /** Runs work that reads all batches and changes the indexes, and so cannot be abandoned. */
+    public void scanWhole(ColdReads.WholeScan work) throws IOException {
+        if (files.environment().coldReads().isAttempting())
+            files.environment().coldReads().scanWhole(openLog(false), writtenSize, work);
+        else
+            work.run();
+    }
+
+    /** As {@link #intactUntil}; during an attempt it also ends where the cached bytes do, from {@code needed} on. */
+    public int readableUntil(int from, int needed, int to, long endOffset, LeaderEpochs epochs)
+            throws IOException {
+        CachedPages pages = log == null ? openLog(false).pages() : log.pages();
+        if (pages == null || !files.environment().coldReads().isAttempting()
+                || (from >= trustedFrom && pages.isCached(from, to)))
+            return intactUntil(from, to, endOffset, epochs);
+        verification().update(endOffset, epochs);
+        return verify(from, verification().loads().cachedUntil(from, needed, to));
+    }
+
+    /** Called when a reader has gone on to the next segment. */
+    public void passed() {
+        if (verification != null && files.environment().coldReads().isAttempting())
+            verification.loads().passBefore(Math.ceilDiv(writtenSize, SegmentVerification.CHUNK_BYTES));
     }
 
     /**
@@ -225,10 +263,16 @@ public final class Segment {
      * @return the position of the first damaged batch, or {@code to}
      */
     public int intactUntil(int from, int to, long endOffset, LeaderEpochs epochs) throws IOException {
+        if (from < Math.min(to, trustedFrom))
+            verification().update(endOffset, epochs);
+        return verify(from, to);
+    }
+
+    private int verify(int from, int to) throws IOException {
         int unverifiedUntil = Math.min(to, trustedFrom);
         if (from >= unverifiedUntil)
             return to;
-        int intactUntil = verification().intactUntil(from, unverifiedUntil, endOffset, epochs);
+        int intactUntil = verification().intactUntil(from, unverifiedUntil);
         return intactUntil < unverifiedUntil ? intactUntil : to;
     }
 
@@ -237,7 +281,7 @@ public final class Segment {
         return verification().damageAt(offset);
     }
 
-    private SegmentVerification verification() {
+    SegmentVerification verification() {
         if (verification == null)
             verification = new SegmentVerification(this);
         return verification;
@@ -362,7 +406,7 @@ public final class Segment {
 
     /** Returns the open log file; a caller that keeps it must retain it. */
     public SharedFile openLog(boolean forAppend) throws IOException {
-        touch();
+        long nowNanos = touch();
         SharedFile file = log;
         if (file != null && forAppend && !openForAppend) {
             file.release();
@@ -370,17 +414,20 @@ public final class Segment {
         }
         if (file == null) {
             Disk.Mode mode = forAppend ? Disk.Mode.APPEND : Disk.Mode.READ;
-            file = new SharedFile(open(mode));
+            file = open(mode);
             log = file;
             openForAppend = forAppend;
         }
+        CachedPages pages = file.pages();
+        if (forAppend && pages != null)
+            pages.beforeAppend(writtenSize, nowNanos);
         return file;
     }
 
     /** A missing file is damage of its segment, not a failure of the disk. */
-    private DiskFile open(Disk.Mode mode) throws IOException {
+    private SharedFile open(Disk.Mode mode) throws IOException {
         try {
-            return files.environment().disk().open(path(), mode);
+            return files.open(path(), mode);
         } catch (NoSuchFileException missing) {
             throw new DamagedLogException(new Damage(path(), 0, baseOffset, "its file is missing"));
         }
@@ -426,7 +473,9 @@ public final class Segment {
             transactionSummary = null;
     }
 
-    private void touch() {
-        files.environment().openFiles().touch(lastUse, files.environment().clock().monotonicNanos());
+    private long touch() {
+        long nowNanos = files.environment().clock().monotonicNanos();
+        files.environment().openFiles().touch(lastUse, nowNanos);
+        return nowNanos;
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
+import io.tidemark.replication.record.FileBytes;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;
@@ -14,7 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads closed segments one after the other, batch by batch, each batch whole and verified. Fails at damage. Used by
+ * Reads closed segments one after the other, batch by batch, each batch whole and verified. Fails at damage, and does not fill the page cache.
+ * Used by
  * one thread at a time; blocks.
  */
 public final class SegmentBatchReader implements AutoCloseable {
@@ -80,7 +82,8 @@ public final class SegmentBatchReader implements AutoCloseable {
                 .open(files.path(sourceSegment.baseOffset(), SegmentFiles.LOG), Disk.Mode.READ));
         file = opened;
         nextOffset = sourceSegment.baseOffset();
-        BatchScanner started = BatchScanner.ofBatches(opened.file(), sourceSegment.size(), window);
+        BatchScanner started = BatchScanner.ofBatches(FileBytes.withoutCaching(opened.file()),
+                sourceSegment.size(), window);
         scanner = started;
         return started;
     }

@@ -1,9 +1,11 @@
 package io.tidemark.replication.log.segment;
 
+import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.TransactionIndex;
+import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -121,6 +123,13 @@ public final class SegmentFiles {
 
     public Path path(long offset, String suffix) {
         return directory.resolve(OffsetFileName.of(offset, suffix + extraSuffix));
+    }
+
+    /** Opens a segment's log or one of its indexes. */
+    SharedFile open(Path file, Disk.Mode mode) throws IOException {
+        if (mode == Disk.Mode.READ)
+            environment.coldReads().requireName(file);
+        return environment.coldReads().share(environment.disk().open(file, mode), directory);
     }
 
     public DeletionMarker deletionMarker() {

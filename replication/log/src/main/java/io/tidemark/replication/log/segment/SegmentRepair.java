@@ -86,7 +86,7 @@ final class SegmentRepair {
      */
     static DamagedLogException firstDamage(Segment segment, int position, DamagedLogException found)
             throws IOException {
-        BatchScanner scanner = BatchScanner.ofBatches(segment.openLog(false).file(), segment.writtenSize(),
+        BatchScanner scanner = BatchScanner.ofBatches(segment.bytes(), segment.writtenSize(),
                 segment.files().environment().window()).seek(position);
         long next = segment.baseOffset();
         while (scanner.position() < found.damage().position()) {
@@ -103,7 +103,7 @@ final class SegmentRepair {
      * position, throws the damage; otherwise the index is wrong, and is rebuilt.
      */
     static void rebuildIndexUnlessLogIsDamaged(Segment segment, int position) throws IOException {
-        BatchScanner scanner = BatchScanner.ofHeaders(segment.openLog(false).file(), segment.writtenSize(),
+        BatchScanner scanner = BatchScanner.ofHeaders(segment.bytes(), segment.writtenSize(),
                 segment.files().environment().window());
         long next = segment.baseOffset();
         Found found = scanner.peek();
@@ -114,17 +114,23 @@ final class SegmentRepair {
         }
         if (found == Found.DAMAGE)
             throw firstDamage(segment, 0, segment.damaged(scanner, next));
-        LOG.warn("The index {} does not match its segment; rebuilding it",
-                segment.offsetIndex().file().path());
-        rebuildIndexes(segment);
+        segment.scanWhole(() -> {
+            LOG.warn("The index {} does not match its segment; rebuilding it",
+                    segment.offsetIndex().file().path());
+            writeIndexes(segment);
+        });
     }
 
     /** Rebuilds both indexes from the headers of the batches, as far as these are readable. */
     static void rebuildIndexes(Segment segment) throws IOException {
+        segment.scanWhole(() -> writeIndexes(segment));
+    }
+
+    private static void writeIndexes(Segment segment) throws IOException {
         segment.clearIndexes();
         try (IndexBuilder builder = new IndexBuilder(segment,
                 OffsetIndex.DEFAULT_INTERVAL_BYTES)) {
-            BatchScanner scanner = BatchScanner.ofHeaders(segment.openLog(false).file(),
+            BatchScanner scanner = BatchScanner.ofHeaders(segment.bytes(),
                     segment.writtenSize(),
                     segment.files().environment().window());
             long next = segment.baseOffset();

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log.segment;
 
+import io.tidemark.replication.cold.CacheMiss;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.DamagedLogException;
@@ -47,9 +48,14 @@ public final class SegmentTimestamps {
 
     /** The greatest timestamp of the segment's records, or {@link RecordBatch#NO_TIMESTAMP}. */
     public long max() throws IOException {
-        if (max == UNKNOWN)
-            readMax();
-        return max;
+        try {
+            if (max == UNKNOWN)
+                readMax();
+            return max;
+        } catch (CacheMiss miss) {
+            max = UNKNOWN; // the value from the index has not been checked yet
+            throw miss;
+        }
     }
 
     private void readMax() throws IOException {
@@ -99,6 +105,8 @@ public final class SegmentTimestamps {
     /** The file's modification time; the current time if it lacks some batches, or has none. */
     public long modifiedMs() throws IOException {
         LogEnvironment environment = segment.files().environment();
+        if (segment.size() > 0)
+            environment.coldReads().requireName(segment.path());
         boolean isOnDisk = segment.writtenSize() == segment.size() && segment.size() > 0
                 && environment.disk().exists(segment.path());
         return isOnDisk ? environment.disk().modifiedMs(segment.path()) : environment.clock().wallMs();

@@ -1,14 +1,17 @@
 package io.tidemark.replication.log.segment;
 
+import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.record.BatchOrder;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
+import io.tidemark.replication.record.FileBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects bit rot before damaged bytes are served: reads the parts of a segment that this process has not written
@@ -25,10 +28,13 @@ final class SegmentVerification {
      */
     static final long VALID_FOR_NANOS = 600_000_000_000L;
 
+    /** How far a read goes beyond its chunk, for the end of the last batch and the batch after it. */
+    private static final int OVERLAP_BYTES = 64 << 10;
+
     private static final String OUT_OF_ORDER = "its offsets or its epoch are out of order";
 
     private final Segment segment;
-    private final BitSet verifiedChunks = new BitSet();
+    private BitSet verifiedChunks = new BitSet();
     private long verifiedSince;
     private long modifiedMs;
     private long endOffset;
@@ -36,20 +42,36 @@ final class SegmentVerification {
     private int firstEpoch;
     private int epochBefore;
     private int damagedAt;
+    private @Nullable SegmentLoads loads;
     private String what = "";
 
     SegmentVerification(Segment segment) {
         this.segment = segment;
     }
 
-    /** As {@link Segment#intactUntil}, for batches that all may have rotted. */
-    int intactUntil(int from, int to, long endOffset, LeaderEpochs epochs) throws IOException {
+    /** Sets the bounds of the batches' offsets and epochs, and forgets outdated results. Called before each read. */
+    void update(long endOffset, LeaderEpochs epochs) throws IOException {
         this.endOffset = endOffset;
         int lastEpoch = epochs.epochFor(endOffset - 1);
         this.latestEpoch = lastEpoch >= 0 ? lastEpoch : epochs.latestEpoch();
         this.firstEpoch = epochs.epochFor(segment.baseOffset());
         this.epochBefore = epochs.epochFor(segment.baseOffset() - 1);
         expire();
+    }
+
+    /** The loads of the segment, which end together with these results when it is truncated or closed. */
+    SegmentLoads loads() {
+        if (loads == null)
+            loads = new SegmentLoads(segment);
+        return loads;
+    }
+
+    boolean isVerified(int chunk) {
+        return verifiedChunks.get(chunk);
+    }
+
+    /** As {@link Segment#intactUntil}, for batches that all may have rotted. */
+    int intactUntil(int from, int to) throws IOException {
         for (int chunk = from / CHUNK_BYTES; (long) chunk * CHUNK_BYTES < to; chunk++) {
             if (verifiedChunks.get(chunk))
                 continue;
@@ -76,7 +98,7 @@ final class SegmentVerification {
         return firstDamage(first, first, end) >= end;
     }
 
-    private int chunkEnd(int chunk) {
+    int chunkEnd(int chunk) {
         return (int) Math.min((chunk + 1L) * CHUNK_BYTES, segment.writtenSize());
     }
 
@@ -87,9 +109,8 @@ final class SegmentVerification {
     private int firstDamage(int first, int start, int end) throws IOException {
         BatchOrder order = orderBefore(first, start);
         ByteBuffer window = segment.files().environment().window();
-        BatchScanner scanner = BatchScanner
-                .ofBatches(segment.openLog(false).file(), segment.writtenSize(), window)
-                .seek(start);
+        FileBytes bytes = segment.bytes().mostlyWithin(start, (long) end + OVERLAP_BYTES);
+        BatchScanner scanner = BatchScanner.ofBatches(bytes, segment.writtenSize(), window).seek(start);
         while (scanner.position() < end) {
             if (scanner.peek() != Found.BATCH)
                 return damaged(scanner.position(), scanner.damageReason());
@@ -107,7 +128,7 @@ final class SegmentVerification {
 
     private BatchOrder orderBefore(int first, int start) throws IOException {
         BatchOrder order = newOrder();
-        BatchScanner scanner = BatchScanner.ofHeaders(segment.openLog(false).file(), segment.writtenSize(),
+        BatchScanner scanner = BatchScanner.ofHeaders(segment.bytes(), segment.writtenSize(),
                 segment.files().environment().window()).seek(first);
         while (scanner.position() < start && scanner.peek() == Found.BATCH) {
             if (scanner.loadWhole() == Found.BATCH)
@@ -150,7 +171,7 @@ final class SegmentVerification {
             verifiedSince = now;
         if (now - verifiedSince < VALID_FOR_NANOS && modified == modifiedMs)
             return;
-        verifiedChunks.clear();
+        verifiedChunks = new BitSet(); // checks that are running report to the old one
         verifiedSince = now;
         modifiedMs = modified;
     }
@@ -163,6 +184,65 @@ final class SegmentVerification {
             return segment.files().environment().disk().modifiedMs(segment.path());
         } catch (NoSuchFileException missing) {
             return 0; // the open file can be read nevertheless
+        }
+    }
+
+    /** Prepares the verification of a chunk on another thread. */
+    ChunkCheck prepare(int chunk) throws IOException {
+        long entry = chunk == 0 ? OffsetIndex.NO_ENTRY
+                : segment.offsetIndex().entryAtOrBefore(chunk * CHUNK_BYTES);
+        return new ChunkCheck(chunk, entry == OffsetIndex.NO_ENTRY ? 0 : OffsetIndex.positionOf(entry));
+    }
+
+    /**
+     * The verification of one chunk on another thread. It only ever reports that the chunk is intact. Otherwise the
+     * segment's thread verifies the chunk again, from the page cache, and so finds the place of the damage.
+     */
+    final class ChunkCheck {
+        private final BitSet results = verifiedChunks;
+        private final BatchOrder order = newOrder();
+        private final int size = segment.writtenSize();
+        private final int chunk;
+        private final int end;
+        private final int indexedPosition;
+        private boolean isIntact;
+
+        private ChunkCheck(int chunk, int indexedPosition) {
+            this.chunk = chunk;
+            this.end = chunkEnd(chunk);
+            this.indexedPosition = indexedPosition;
+        }
+
+        /** Blocks; on any thread. */
+        void run(DiskFile file, ByteBuffer window) {
+            FileBytes bytes = FileBytes.of(file).mostlyWithin((long) chunk * CHUNK_BYTES, end);
+            try {
+                isIntact = indexedPosition >= 0 && indexedPosition <= chunk * CHUNK_BYTES
+                        && scan(BatchScanner.ofHeaders(bytes, size, window).seek(indexedPosition));
+            } catch (IOException e) {
+                isIntact = false;
+            }
+        }
+
+        private boolean scan(BatchScanner scanner) throws IOException {
+            for (; scanner.peek() == Found.BATCH; scanner.advance()) {
+                int position = scanner.position();
+                if (position < chunk * CHUNK_BYTES)
+                    continue;
+                if (order.check(scanner.batch(), position) >= 0)
+                    return false;
+                if (position >= end)
+                    return true;
+                if (scanner.loadWhole() != Found.BATCH)
+                    return false;
+            }
+            return scanner.position() == size;
+        }
+
+        /** On the segment's thread. */
+        void complete() {
+            if (isIntact)
+                results.set(chunk);
         }
     }
 }

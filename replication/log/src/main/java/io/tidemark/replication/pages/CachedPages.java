@@ -1,0 +1,148 @@
+package io.tidemark.replication.pages;
+
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells which bytes of an open file can be read without waiting for the disk, and loads the others. It asks the system,
+ * except about bytes that were appended a moment ago. If the system does not report what was just loaded, as on macOS
+ * or ZFS, that is assumed to be cached for a while; so a reader always gets further after a load. Safe on any thread
+ * that keeps the file open.
+ */
+public final class CachedPages {
+    /** For so long appended bytes count as cached: they must be written back, and become the oldest pages, first. */
+    public static final long FRESH_NANOS = 200_000_000;
+
+    /** For so long the outcome of a load holds, if the system does not confirm it. */
+    public static final long ASSUMED_NANOS = 10_000_000_000L;
+
+    /** The number of such outcomes that are kept. */
+    private static final int MAX_ASSUMED = 64;
+
+    /** All bytes from a position on were written after a time. */
+    private record AppendMark(long position, long nanos) {}
+
+    /** A range that was loaded, or has failed to load. */
+    private record AssumedRange(long from, long to, long nanos, @Nullable IOException failure) {}
+
+    private final DiskFile file;
+    private final Clock clock;
+    private final ReadThreads threads;
+    private final AtomicReference<List<AssumedRange>> assumed = new AtomicReference<>(List.of());
+    private volatile @Nullable AppendMark newerMark;
+    private volatile @Nullable AppendMark olderMark;
+    private final AtomicLong loadedUntil = new AtomicLong();
+
+    public CachedPages(DiskFile file, Clock clock, ReadThreads threads) {
+        this.file = file;
+        this.clock = clock;
+        this.threads = threads;
+    }
+
+    /** The threads of the file's log directory. */
+    public ReadThreads threads() {
+        return threads;
+    }
+
+    /** Whether a position is before the end of the furthest load, so that its reader is probably far behind. */
+    public boolean isBeforeLoaded(long position) {
+        return position < loadedUntil.get();
+    }
+
+    /** Called by the file's writer before it appends at a position. */
+    public void beforeAppend(long position, long nowNanos) {
+        AppendMark newer = newerMark;
+        if (newer != null && nowNanos - newer.nanos < FRESH_NANOS / 2)
+            return;
+        olderMark = newer != null && nowNanos - newer.nanos < FRESH_NANOS ? newer : null;
+        newerMark = new AppendMark(position, nowNanos);
+    }
+
+    private boolean isFresh(long position, long nowNanos) {
+        return isAfter(newerMark, position, nowNanos) || isAfter(olderMark, position, nowNanos);
+    }
+
+    private static boolean isAfter(@Nullable AppendMark mark, long position, long nowNanos) {
+        return mark != null && position >= mark.position && nowNanos - mark.nanos < FRESH_NANOS;
+    }
+
+    /**
+     * Returns the position of the first byte of a range that is not cached, or the end of the range.
+     *
+     * @throws IOException if a load of the range's first byte has just failed
+     */
+    public long cachedUntil(long from, long to) throws IOException {
+        long nowNanos = clock.monotonicNanos();
+        long at = from;
+        while (at < to && !isFresh(at, nowNanos)) {
+            at += Math.max(0, file.cachedBytes(at, to - at));
+            AssumedRange range = at < to ? assumedAt(at, nowNanos) : null;
+            if (range == null || (range.failure != null && at > from))
+                return at;
+            if (range.failure != null)
+                throw new IOException(range.failure.getMessage(), range.failure);
+            at = range.to;
+        }
+        return to;
+    }
+
+    /**
+     * Returns whether a whole range is cached.
+     *
+     * @throws IOException if a load of its first missing byte has just failed
+     */
+    public boolean isCached(long from, long to) throws IOException {
+        long missing = cachedUntil(from, to);
+        return missing == to || (missing > from && cachedUntil(missing, to) == to);
+    }
+
+    private @Nullable AssumedRange assumedAt(long position, long nowNanos) {
+        for (AssumedRange each : assumed.get()) {
+            if (each.from <= position && position < each.to && nowNanos - each.nanos < ASSUMED_NANOS)
+                return each;
+        }
+        return null;
+    }
+
+    /**
+     * Reads a range into the page cache. Blocks.
+     *
+     * @return false if that has failed; {@link #isCached} throws the failure
+     */
+    public boolean load(long from, long to, ByteBuffer buffer) {
+        loadedUntil.accumulateAndGet(to, Math::max);
+        long at = from;
+        try {
+            // The kernel's read-ahead would continue on the shard that reads these pages next.
+            file.disableReadAhead();
+            for (; at < to; at += buffer.capacity())
+                file.read(buffer.clear().limit((int) Math.min(buffer.capacity(), to - at)), at);
+            if (file.cachedBytes(from, to - from) < to - from)
+                assume(from, to, null);
+            return true;
+        } catch (IOException e) {
+            assume(from, at, null);
+            assume(at, to, e);
+            return false;
+        }
+    }
+
+    /** As {@link #load}, for a range that may not fit into the cache: its reader proceeds even if parts are evicted. */
+    public void loadOnce(long from, long to, ByteBuffer buffer) {
+        if (load(from, to, buffer))
+            assume(from, to, null);
+    }
+
+    private void assume(long from, long to, @Nullable IOException failure) {
+        AssumedRange added = new AssumedRange(from, to, clock.monotonicNanos(), failure);
+        assumed.updateAndGet(known -> Stream.concat(Stream.of(added), known.stream())
+                .filter(each -> added.nanos - each.nanos < ASSUMED_NANOS).limit(MAX_ASSUMED).toList());
+    }
+}

@@ -17,9 +17,16 @@ final class GatheredResponse {
 
     private GatheredResponse() {}
 
-    /** Returns whether the response contains file regions and is small enough. */
+    /** Returns whether the response is small enough, and contains file regions that are all cached. */
     static boolean shouldCopy(OutgoingFrame frame) {
-        return frame.parts().size() > 1 && frame.sizeInBytes() <= MAX_BYTES;
+        if (frame.parts().size() < 2 || frame.sizeInBytes() > MAX_BYTES)
+            return false;
+        for (SendPart part : frame.parts()) {
+            if (part instanceof SendPart.Records records
+                    && !((SegmentRegion) records.region()).region().isCachedFrom(0))
+                return false;
+        }
+        return true;
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.tidemark.broker.net;
 
-import io.netty.channel.DefaultFileRegion;
-import io.tidemark.common.port.OsDiskFile;
 import io.tidemark.common.wire.RecordsRegion;
 import io.tidemark.replication.record.LogRegion;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -22,17 +20,6 @@ public record SegmentRegion(LogRegion region) implements RecordsRegion {
     @Override
     public void release() {
         region.release();
-    }
-
-    /** Returns the region as Netty sends it by sendfile; Netty owns it from then on. */
-    DefaultFileRegion toFileRegion() {
-        OsDiskFile file = (OsDiskFile) region.openFile().source();
-        return new DefaultFileRegion(file.channel(), region.position(), region.bytes()) {
-            @Override
-            protected void deallocate() {
-                region.release();
-            }
-        };
     }
 
     /** Releases the regions of a response that will not be sent. */

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,9 +46,7 @@ final class UnsentResponses {
     private final Shard shard;
     private final ListenerContext context;
     private final ClientMemoryLimit.Share held;
-
-    /** Null on a connection without TLS, whose records the kernel sends. */
-    private final @Nullable EncryptedResponses encrypted;
+    private final WaitingResponses queued;
     private boolean isFlushDue;
     private boolean isEnded;
 
@@ -61,7 +58,7 @@ final class UnsentResponses {
         this.channel = channel;
         this.context = context;
         shard = connection.shard();
-        encrypted = context.security().isEncrypted() ? new EncryptedResponses(channel) : null;
+        queued = new WaitingResponses(connection, channel, context, this::onPieceDone);
         held = context.unsent().share(connection::user, () -> shard.dispatch(this::evict, () -> {}));
     }
 
@@ -81,22 +78,23 @@ final class UnsentResponses {
             ByteBuf all = GatheredResponse.copy(frame, channel.alloc());
             removeKernelLimit();
             channel.write(all, channel.voidPromise());
-        } else if (encrypted != null && (!encrypted.isEmpty() || hasRecords(frame))) {
-            encrypted.add(frame);
+        } else if (hasRecords(frame)) {
+            if (!context.security().isEncrypted())
+                removeKernelLimit();
+            queued.add(frame);
+        } else if (!queued.isEmpty()) {
+            queued.add(frame);
         } else {
-            for (SendPart part : frame.parts()) {
-                switch (part) {
-                    case SendPart.Bytes bytes -> channel.write(bytes.buffer(), channel.voidPromise());
-                    case SendPart.Records records -> writeRecords((SegmentRegion) records.region());
-                }
-            }
+            for (SendPart part : frame.parts())
+                channel.write(((SendPart.Bytes) part).buffer(), channel.voidPromise());
         }
         // At once, since one append can complete the fetches of thousands of connections in this turn.
         recount();
     }
 
     private static boolean hasRecords(OutgoingFrame frame) {
-        return frame.parts().stream().anyMatch(SendPart.Records.class::isInstance);
+        return frame.parts().size() > 1
+                && frame.parts().stream().anyMatch(SendPart.Records.class::isInstance);
     }
 
     /**
@@ -105,16 +103,7 @@ final class UnsentResponses {
     private boolean isRead() {
         ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
         return waiting != null && waiting.totalPendingWriteBytes() == 0 && !context.unsent().isHalfUsed()
-                && (encrypted == null || encrypted.isEmpty());
-    }
-
-    private void writeRecords(SegmentRegion region) {
-        if (region.sizeInBytes() == 0) {
-            region.release();
-            return;
-        }
-        removeKernelLimit();
-        channel.write(region.toFileRegion(), channel.voidPromise());
+                && queued.isEmpty();
     }
 
     /**
@@ -135,9 +124,9 @@ final class UnsentResponses {
     }
 
     private void flush() {
-        boolean wasWaiting = encrypted != null && !encrypted.isEmpty();
-        if (encrypted != null && !isShortOfMemory())
-            writePiece(encrypted);
+        boolean wasWaiting = queued.isFull();
+        if (!lacksMemoryForPiece())
+            writePiece();
         isFlushDue = false;
         channel.flush();
         recount();
@@ -146,12 +135,12 @@ final class UnsentResponses {
         continueSoon();
     }
 
-    private void writePiece(EncryptedResponses responses) {
+    private void writePiece() {
         try {
-            responses.writePiece();
+            queued.writePiece();
         } catch (IOException e) {
             LOG.error("Failed to read the records for {}", channel.remoteAddress(), e);
-            responses.release();
+            queued.release();
             channel.pipeline().fireExceptionCaught(e);
         }
     }
@@ -161,13 +150,24 @@ final class UnsentResponses {
      * is memory for it.
      */
     private void continueSoon() {
-        if (isFlushDue || encrypted == null || encrypted.isEmpty() || !channel.isWritable())
+        if (isFlushDue || !queued.isReady())
             return;
         isFlushDue = true;
-        if (isShortOfMemory())
+        if (lacksMemoryForPiece())
             context.unsent().whenAvailable(() -> shard.dispatch(this::flushNextTurn, () -> {}));
         else
             flushNextTurn();
+    }
+
+    private boolean lacksMemoryForPiece() {
+        return context.security().isEncrypted() && isShortOfMemory();
+    }
+
+    private void onPieceDone() {
+        if (isFlushDue || isEnded || !channel.isOpen())
+            return;
+        flushSoon();
+        connection.regulateSoon();
     }
 
     private void flushNextTurn() {
@@ -177,7 +177,7 @@ final class UnsentResponses {
 
     /** Returns whether the socket can take more responses. */
     boolean isWritable() {
-        return channel.isWritable() && (encrypted == null || encrypted.isEmpty());
+        return channel.isWritable() && !queued.isFull();
     }
 
     /** Returns whether the connection waits until other clients have read their responses. Brokers never do. */
@@ -208,7 +208,7 @@ final class UnsentResponses {
     private void recount() {
         ChannelOutboundBuffer waiting = isEnded ? null : channel.unsafe().outboundBuffer();
         long now = waiting == null ? 0
-                : waiting.totalPendingWriteBytes() + (encrypted == null ? 0 : encrypted.bytesInMemory());
+                : waiting.totalPendingWriteBytes() + queued.bytesInMemory();
         long before = held.bytes();
         if (now <= NetLimits.FREE_UNSENT_BYTES && before == 0)
             return;
@@ -238,8 +238,7 @@ final class UnsentResponses {
     /** Stops counting, since the connection has closed. */
     void end() {
         isEnded = true;
-        if (encrypted != null)
-            encrypted.release();
+        queued.release();
         recount();
     }
 }

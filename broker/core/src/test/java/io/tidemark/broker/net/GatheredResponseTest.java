@@ -38,6 +38,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests responses with records from a segment's file, both copied and sent by sendfile. */
@@ -97,6 +98,53 @@ class GatheredResponseTest {
         assertThat(openFiles()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, false", "2, true", "250, false", "30, true"})
+    void evictedRecordsAreLoadedOffTheShardAndArriveInOrder(int batches, boolean isTls) throws Exception {
+        TestAuthority authority = new TestAuthority("authority");
+        try (StandaloneLog log = written(batches);
+                TestNetwork network = isTls ? encrypted(authority) : network();
+                RawClient client = isTls ? new TlsClient(authority, null).connect(network.port())
+                        : network.client()) {
+            EvictingFile file = new EvictingFile(region(log));
+            LogRegion records = file.region();
+            ByteBuffer expected = ByteBuffer.allocate(records.bytes());
+            records.openFile().source().read(expected, 0);
+            client.send(fetch(0));
+            client.send(fetch(1));
+            network.request(1).responder().respond(response());
+            network.request(0).responder()
+                    .respond(response(records.retainedSlice(0, records.bytes()), records));
+            assertThat(receive(client).responses().getFirst().partitions()).hasSize(2).allMatch(
+                    each -> ((MemoryRecords) each.records()).buffer().equals(expected.duplicate().flip()));
+            assertThat(receive(client).responses().getFirst().partitions()).isEmpty();
+            assertThat(file.loads()).isPositive();
+        }
+        Waits.until("the file is closed", () -> openFiles().isEmpty());
+    }
+
+    @Test
+    void sendfileStopsAtRecordsThatWereEvictedWhileTheClientDidNotRead() throws Exception {
+        try (StandaloneLog log = written(200);
+                TestNetwork network = network();
+                RawClient client = network.client()) {
+            EvictingFile file = new EvictingFile(region(log));
+            LogRegion records = file.region();
+            ByteBuffer expected = ByteBuffer.allocate(records.bytes());
+            file.warmUp();
+            records.read(expected);
+            client.send(fetch(0));
+            network.request(0).responder().respond(response(Stream
+                    .generate(() -> records.retainedSlice(0, records.bytes())).limit(10)
+                    .toArray(LogRegion[]::new)));
+            records.release();
+            Waits.until("a piece waits for the socket", () -> file.wasLastAskedBefore(50));
+            assertThat(receive(client).responses().getFirst().partitions()).hasSize(10).allMatch(
+                    each -> ((MemoryRecords) each.records()).buffer().equals(expected.duplicate().flip()));
+            assertThat(file.loads()).isPositive();
+        }
+    }
+
     @Test
     void aClientThatReadsSlowlyOverTlsCostsLittleMemory() throws Exception {
         TestAuthority authority = new TestAuthority("authority");
@@ -109,7 +157,7 @@ class GatheredResponseTest {
             Waits.until("the socket is full", () -> network.unsent.total() > 0);
             AtomicInteger looks = new AtomicInteger();
             Waits.until("little memory is used all the time", () -> {
-                assertThat(network.unsent.total()).isLessThanOrEqualTo(2L * EncryptedResponses.PIECE_BYTES);
+                assertThat(network.unsent.total()).isLessThanOrEqualTo(2L * WaitingResponses.PIECE_BYTES);
                 return looks.incrementAndGet() == 50;
             });
             assertThat(receive(client).responses().getFirst().partitions()).hasSize(regions.length);

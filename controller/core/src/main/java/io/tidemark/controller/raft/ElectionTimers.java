@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Schedules a node's elections: when a follower checks whether its leader is silent, and when a candidate gives up an
@@ -28,8 +29,9 @@ import java.util.function.BooleanSupplier;
  *
  * <p>A node that was suspended has not read the messages that its leader has sent in the meantime. Therefore a
  * follower's timer expires on the network's thread, behind the unread messages, and a timer that expires late gives
- * the leader one more election timeout, once. Where timers are late repeatedly, all times are extended accordingly
- * ({@link TimerLag}). Safe on any thread.
+ * the leader one more election timeout, once. Times are extended where the machine or the leader has been slow
+ * ({@link QuorumSlowness}), and no timer expires while an election waits for a disk ({@link VoteProgress}).
+ * Safe on any thread.
  */
 final class ElectionTimers {
     /** The number of quick attempts after a failed pre-vote. */
@@ -40,6 +42,9 @@ final class ElectionTimers {
      * sends a heartbeat as soon as they resume.
      */
     private static final int GRACE_MS = 25;
+
+    /** The additional time passes in this many timers, whose delays show a starvation that has only just begun. */
+    private static final int GRACE_STEPS = 5;
 
     /** The increment of the pause between attempts when the leader's process is gone, in milliseconds. */
     private static final int GONE_RETRY_MS = 20;
@@ -70,14 +75,11 @@ final class ElectionTimers {
 
     /**
      * For how many election timeouts a follower that does not respond to JRaft is still sent heartbeats, and a leader
-     * stays leader without a majority: one of JRaft's own heartbeats may be lost, which JRaft notices after half of
-     * its timeout. With JRaft's own 0.9 election timeouts, leaders on a busy machine stepped down although their
+     * stays leader without a majority: one of JRaft's own heartbeats may be lost together with its
+     * connection. With JRaft's own 0.9 election timeouts, leaders on a busy machine stepped down although their
      * followers still followed.
      */
     private static final int LEASE_TIMEOUTS = 5;
-
-    /** The maximum extension of all times on a node whose timers are late, in election timeouts. */
-    static final int MAX_LAG_TIMEOUTS = 5;
 
     /** The number of failed elections after which the next ones get more time, doubled each time. */
     private static final int ELECTIONS_BEFORE_BACKOFF = 2;
@@ -89,7 +91,8 @@ final class ElectionTimers {
     private final Clock clock;
     private final RaftSettings.Elections elections;
     private final ElectionOrder order;
-    private final TimerLag lag = new TimerLag();
+    private final QuorumSlowness slowness;
+    private final VoteProgress votes;
     private final ExtendableTimer electionTimer;
     private final ExtendableTimer voteTimer;
     private final ExtendableTimer stepDownTimer;
@@ -100,9 +103,6 @@ final class ElectionTimers {
 
     /** The last contact with the leader when it was last given a new timeout. */
     private volatile long extendedContactNanos = NEVER;
-
-    /** The silence for which the additional time was already given. */
-    private volatile long graceGivenNanos = NEVER;
 
     /** When this node last granted a pre-vote. */
     private volatile long preVoteGrantedNanos = NEVER;
@@ -132,9 +132,28 @@ final class ElectionTimers {
         this.clock = clock;
         this.elections = elections;
         this.order = order;
+        // A leader skips a heartbeat that is due shortly after one of JRaft's.
+        slowness = new QuorumSlowness(clock, elections, 2 * heartbeatIntervalMs());
+        votes = new VoteProgress(clock, elections);
+        LongConsumer lag = slowness::onTimerExpired;
         electionTimer = new ExtendableTimer(network, timer, clock, lag, new ElectionDelays());
-        voteTimer = new ExtendableTimer(timer, timer, clock, lag, new VoteDelays());
+        voteTimer = new ExtendableTimer(network, timer, clock, lag, new VoteDelays());
         stepDownTimer = new ExtendableTimer(timer, timer, clock, lag, new StepDownDelays());
+    }
+
+    QuorumSlowness slowness() {
+        return slowness;
+    }
+
+    VoteProgress votes() {
+        return votes;
+    }
+
+    /** Measures the silence before a message of the leader of a term. On the network's thread. */
+    void onLeaderMessage(long term) {
+        if (isLate(electionTimer.overdueMs()))
+            slowness.onOwnPause();
+        slowness.onLeaderMessage(term);
     }
 
     /**
@@ -144,6 +163,7 @@ final class ElectionTimers {
         long now = clock.monotonicNanos();
         lastContactNanos = now;
         silentSinceNanos = now;
+        votes.onDecided();
         isGone = false;
         isOwnTurn = false;
     }
@@ -160,6 +180,14 @@ final class ElectionTimers {
     private long remainingForCandidateMs() {
         long since = preVoteGrantedNanos;
         return since == NEVER ? 0 : Math.max(0, GONE_VOTE_MS - msSince(since));
+    }
+
+    /**
+     * Returns the extension of a timer that must not expire until some time after the last step of an election. It is
+     * a turn at most, since the election may be decided meanwhile.
+     */
+    private long extensionForVotesMs(long waitMs) {
+        return votes.isUnderWay() ? turnMs() : Math.min(turnMs(), votes.remainingMs(waitMs));
     }
 
     /**
@@ -203,9 +231,17 @@ final class ElectionTimers {
 
     /** Returns the heartbeats that this node sends as a leader, and the silence that it allows as a follower. */
     RaftNodeOptions.HeartbeatSettings heartbeatSettings(BooleanSupplier leads) {
-        int everyMs = Math.max(1, msToFirstVoter() / HEARTBEATS_BEFORE_ELECTION);
-        return new RaftNodeOptions.HeartbeatSettings(everyMs, leads, this::maxSilenceMs,
-                LEASE_TIMEOUTS * elections.timeoutMs());
+        return new RaftNodeOptions.HeartbeatSettings(heartbeatIntervalMs(), leads, this::maxSilenceMs,
+                this::leaseMs);
+    }
+
+    private int heartbeatIntervalMs() {
+        return Math.max(1, msToFirstVoter() / HEARTBEATS_BEFORE_ELECTION);
+    }
+
+    /** How long a leader waits for responses of a majority. A follower stores a new term before its first one. */
+    int leaseMs() {
+        return LEASE_TIMEOUTS * elections.timeoutMs() + slowness.leaseExtensionMs() + votes.patienceMs();
     }
 
     /** While there is contact with the leader, JRaft's own heartbeats may be rare. */
@@ -220,33 +256,30 @@ final class ElectionTimers {
         return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - nanos);
     }
 
-    /** The election timeout, extended by twice this node's timer lag, since the other nodes may lag as much. */
     private int extendedTimeoutMs() {
-        return elections.timeoutMs() + (int) Math.min(2 * lag.lagMs(), maxLagMs());
+        return elections.timeoutMs() + slowness.lagExtensionMs();
     }
 
-    private int maxLagMs() {
-        return MAX_LAG_TIMEOUTS * elections.timeoutMs();
-    }
-
-    /**
-     * How long a leader may be silent. A JVM that has just started is slow, and the other nodes may have just started
-     * as well: until the lag is measured, a leader gets the maximum extension after a contact.
-     */
+    /** How long a leader may be silent: one that has made contact, or one that was given a new timeout. */
     private int leaderTimeoutMs() {
         boolean isKnown = lastContactNanos == silentSinceNanos;
-        return isKnown && !lag.isMeasured() ? elections.timeoutMs() + maxLagMs() : extendedTimeoutMs();
+        return elections.timeoutMs()
+                + (isKnown ? slowness.leaderExtensionMs() : slowness.measuredExtensionMs());
     }
 
     private boolean isLate(long lateMs) {
         return lateMs >= elections.timeoutMs() / 2;
     }
 
-    /** Scales JRaft's timeout: its random part becomes one of up to the configured delay. */
-    private long scaledMs(long jraftMs) {
-        long randomMs = Math.max(0, jraftMs - (long) JRAFT_TIMEOUTS * elections.timeoutMs());
-        long delayMs = (long) elections.delayMs() + extendedTimeoutMs() - elections.timeoutMs();
-        return extendedTimeoutMs() + randomMs * delayMs / JRAFT_DELAY_MS;
+    /** Adds the lag and a random part of the configured delay to a timeout. */
+    private long randomizedMs(int timeoutMs, long jraftMs) {
+        long lagMs = slowness.lagExtensionMs();
+        return timeoutMs + lagMs + randomPartMs(elections.delayMs() + lagMs, jraftMs);
+    }
+
+    /** Scales the random part of JRaft's timeout to a maximum. */
+    private long randomPartMs(long maxMs, long jraftMs) {
+        return Math.max(0, jraftMs - (long) JRAFT_TIMEOUTS * elections.timeoutMs()) * maxMs / JRAFT_DELAY_MS;
     }
 
     /** JRaft's election timer: runs its task when the leader may have failed. */
@@ -283,11 +316,15 @@ final class ElectionTimers {
     }
 
     private final class ElectionDelays implements ExtendableTimer.DelayPolicy {
+        /** The silence that was last given additional time, and the steps left; confined to the network's thread. */
+        private long graceGivenNanos = NEVER;
+        private int graceStepsLeft;
+
         @Override
         public long initialDelayMs(long jraftMs) {
             OptionalInt before = order.votersBefore();
             if (silentSinceNanos == NEVER || before.isEmpty())
-                return scaledMs(jraftMs);
+                return randomizedMs(elections.timeoutMs(), jraftMs);
             long remainingMs = remainingMs(before.getAsInt());
             if (remainingMs > 0 && !isOwnTurn) {
                 attempts = 0;
@@ -295,13 +332,18 @@ final class ElectionTimers {
                 return remainingMs;
             }
             if (++attempts > QUICK_ATTEMPTS)
-                return scaledMs(jraftMs);
+                return randomizedMs(elections.timeoutMs(), jraftMs);
             return isOwnTurn ? Math.max((long) attempts * GONE_RETRY_MS, remainingForCandidateMs())
                     : turnMs();
         }
 
         @Override
         public long extensionMs(long lateMs) {
+            if (isLate(lateMs))
+                slowness.onOwnPause();
+            long votesMs = extensionForVotesMs(votes.patienceMs());
+            if (votesMs > 0)
+                return votesMs;
             if (silentSinceNanos == NEVER)
                 return 0;
             if (isOwnTurn)
@@ -312,20 +354,45 @@ final class ElectionTimers {
                 silentSinceNanos = clock.monotonicNanos();
             }
             long remainingMs = remainingMs(order.votersBefore().orElse(0));
-            if (remainingMs > 0 || graceGivenNanos == silentSinceNanos)
-                return remainingMs;
-            graceGivenNanos = silentSinceNanos;
-            return GRACE_MS;
+            return remainingMs > 0 ? remainingMs : nextGraceStepMs();
+        }
+
+        private long nextGraceStepMs() {
+            if (graceGivenNanos != silentSinceNanos) {
+                graceGivenNanos = silentSinceNanos;
+                graceStepsLeft = GRACE_STEPS;
+            }
+            if (graceStepsLeft == 0)
+                return 0;
+            graceStepsLeft--;
+            return GRACE_MS / GRACE_STEPS;
         }
     }
 
     private final class VoteDelays extends ExtendedOnce {
+        private volatile long latestJraftMs;
+        private volatile long latestDelayMs;
+
         @Override
         public long initialDelayMs(long jraftMs) {
+            latestJraftMs = jraftMs;
+            latestDelayMs = nextDelayMs(jraftMs);
+            return latestDelayMs;
+        }
+
+        /** The random part grows with the time of a vote, so that distant candidates do not collide again. */
+        @Override
+        public long extensionMs(long lateMs) {
+            long votesMs = extensionForVotesMs(
+                    latestDelayMs + randomPartMs(votes.patienceMs(), latestJraftMs));
+            return votesMs > 0 ? votesMs : super.extensionMs(lateMs);
+        }
+
+        private long nextDelayMs(long jraftMs) {
             int failedBefore = electionsStarted.getAndIncrement();
             int doublings = Math.clamp(failedBefore - ELECTIONS_BEFORE_BACKOFF + 1L, 0,
                     MAX_BACKOFF_DOUBLINGS);
-            long delayMs = scaledMs(jraftMs) << doublings;
+            long delayMs = randomizedMs(elections.voteTimeoutMs(), jraftMs) << doublings;
             if (!isOwnTurn)
                 return delayMs;
             long place = order.votersBefore().orElse(0) + 1L;
@@ -337,6 +404,7 @@ final class ElectionTimers {
         @Override
         public long initialDelayMs(long jraftMs) {
             electionsStarted.set(0);
+            votes.onDecided();
             isGone = false;
             isOwnTurn = false;
             return jraftMs;

@@ -7,6 +7,7 @@ import io.tidemark.common.port.Clock;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ final class ExtendableTimer implements Timer {
     private final Timer delayTimer;
     private final Timer taskTimer;
     private final Clock clock;
-    private final TimerLag lag;
+    private final LongConsumer lag;
     private final DelayPolicy delayPolicy;
     private volatile @Nullable PendingTimeout latest;
 
@@ -43,8 +44,10 @@ final class ExtendableTimer implements Timer {
      *
      * @param delayTimer measures the delays
      * @param taskTimer runs JRaft's tasks, which may block
+     * @param lag receives how late each delay has ended, in milliseconds
      */
-    ExtendableTimer(Timer delayTimer, Timer taskTimer, Clock clock, TimerLag lag, DelayPolicy delayPolicy) {
+    ExtendableTimer(Timer delayTimer, Timer taskTimer, Clock clock, LongConsumer lag,
+            DelayPolicy delayPolicy) {
         this.delayTimer = delayTimer;
         this.taskTimer = taskTimer;
         this.clock = clock;
@@ -69,6 +72,12 @@ final class ExtendableTimer implements Timer {
             pending.reschedule(ms);
         else
             pending.expire();
+    }
+
+    /** For how long the latest task has been due without the timer expiring, in milliseconds; 0 if it has not. */
+    long overdueMs() {
+        PendingTimeout pending = latest;
+        return pending == null || pending.state.get() != State.WAITING ? 0 : Math.max(0, pending.lateMs());
     }
 
     @Override
@@ -110,13 +119,17 @@ final class ExtendableTimer implements Timer {
                 last.cancel();
         }
 
+        private long lateMs() {
+            return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - dueNanos);
+        }
+
         /** Called when the delay has passed. */
         @Override
         public void run(Timeout expired) {
             if (state.get() != State.WAITING)
                 return;
-            long lateMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - dueNanos);
-            lag.onExpired(lateMs);
+            long lateMs = lateMs();
+            lag.accept(lateMs);
             long moreMs = delayPolicy.extensionMs(lateMs);
             if (moreMs > 0)
                 schedule(moreMs);

@@ -14,6 +14,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.controller.identity.RaftNames;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.storage.ImageFile;
+import io.tidemark.controller.storage.MessageFile;
 import io.tidemark.controller.storage.RaftStorage;
 import io.tidemark.controller.storage.SecretFiles;
 import io.tidemark.replication.checkpoint.AtomicFile;
@@ -22,7 +23,6 @@ import io.tidemark.replication.checkpoint.DurableDirectory;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -67,12 +67,8 @@ public record FirstSnapshot(Disk disk, Path directory) {
                 .toList();
     }
 
-    /** JRaft's format: the name of the type and the message, each preceded by its length. */
     private void writeMessage(Path file, Message message) throws IOException {
-        byte[] name = message.getDescriptorForType().getFullName().getBytes(StandardCharsets.UTF_8);
-        byte[] body = message.toByteArray();
-        new AtomicFile(disk, file).write(ByteBuffer.allocate(2 * Integer.BYTES + name.length + body.length)
-                .putInt(name.length).put(name).putInt(body.length).put(body).flip());
+        new AtomicFile(disk, file).write(MessageFile.encode(message));
     }
 
     /** Whether the voter has been in a later term. Because of pre-votes, that takes a running majority. */

@@ -25,8 +25,8 @@ final class LeaderFailureDetector {
     private static final int[] PROBES_AFTER_MS = {0, 40, 80, 120, 160, 320, 640, 1_280, 2_560};
 
     /**
-     * The time between the elections of two voters, in milliseconds; long enough for the first one to be elected, with
-     * the fsyncs of the votes.
+     * The time between the elections of two voters, in milliseconds; long enough for the first one's pre-vote. It
+     * refuses those of the others while it waits for fsyncs.
      */
     private static final int TURN_MS = 120;
 

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import io.tidemark.controller.rpc.VoteGuard;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Keeps a leader that has a majority (Ongaro's thesis, 4.2.3 and 9.6). JRaft refuses pre-votes, too, but it forgets
@@ -17,12 +18,20 @@ final class LeaderStickiness implements VoteGuard {
     private final BooleanSupplier leads;
     private final ElectionTimers timers;
     private final ElectionOrder order;
+    private final Consumer<RequestVoteRequest> storage;
 
-    /** @param leads whether this node is the leader or is transferring its leadership; called on any thread */
-    LeaderStickiness(BooleanSupplier leads, ElectionTimers timers, ElectionOrder order) {
+    /**
+     * Creates the guard of one node.
+     *
+     * @param leads whether this node is the leader or is transferring its leadership; called on any thread
+     * @param storage receives each request for a vote before JRaft does
+     */
+    LeaderStickiness(BooleanSupplier leads, ElectionTimers timers, ElectionOrder order,
+            Consumer<RequestVoteRequest> storage) {
         this.leads = leads;
         this.timers = timers;
         this.order = order;
+        this.storage = storage;
     }
 
     @Override
@@ -35,6 +44,17 @@ final class LeaderStickiness implements VoteGuard {
     private boolean isRemoved(String candidate) {
         PeerId peer = new PeerId();
         return peer.parse(candidate) && !order.mayBeVoter(peer.getIdx());
+    }
+
+    @Override
+    public boolean isVoting() {
+        return timers.votes().isUnderWay();
+    }
+
+    @Override
+    public Runnable onVoteRequest(RequestVoteRequest request) {
+        storage.accept(request);
+        return timers.votes().beginLocalStep();
     }
 
     @Override

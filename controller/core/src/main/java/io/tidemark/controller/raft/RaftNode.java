@@ -79,17 +79,16 @@ public final class RaftNode implements AutoCloseable {
         events = new QuorumEventQueue(environment.shard(), environment.faults());
         SnapshotGenerator snapshotGenerator = new SnapshotGenerator(environment.log().disk(),
                 environment.snapshots(), node, settings.bytesBetweenSnapshots());
-        storage = new RaftStorage(settings.directory(), environment.log(), settings.log());
+        order = new ElectionOrder(settings.self().nodeId());
+        timers = new ElectionTimers(SharedRaftTimers.timerOn(environment.transport().eventLoop()),
+                SharedRaftTimers.timer(), environment.log().clock(), settings.elections(), order);
+        storage = new RaftStorage(settings.directory(), environment.log(), settings.log(),
+                timers.votes()::beginLocalStep);
         members = new RaftMembers(node, environment.shard(), environment.transport().workers(),
                 environment.log().clock(), storage::lastIndex, environment.addresses()::addressOf);
         connections = new VoterConnections(node, settings.self().nodeId(), environment.addresses());
-        order = new ElectionOrder(settings.self().nodeId());
         machine = new MetadataStateMachine(events, environment.faults(), snapshotGenerator,
-                members::onLeading,
-                order,
-                connections);
-        timers = new ElectionTimers(SharedRaftTimers.timerOn(environment.transport().eventLoop()),
-                SharedRaftTimers.timer(), environment.log().clock(), settings.elections(), order);
+                members::onLeading, order, connections);
         watchLeader();
         senders = DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(1, "raft-sender-",
                 SEND_QUEUE, true);
@@ -98,7 +97,8 @@ public final class RaftNode implements AutoCloseable {
         quorum = new RaftQuorum(node, environment.shard(), environment.transport().workers(), events,
                 resignation, latency);
         metrics = new RaftMetrics(node, storage, latency);
-        watchdog = new ShardWatchdog(environment.shard(), environment.transport().workers(), resignation);
+        watchdog = new ShardWatchdog(environment.shard(), environment.transport().workers(), resignation,
+                timers.slowness());
     }
 
     private void watchLeader() {
@@ -106,8 +106,10 @@ public final class RaftNode implements AutoCloseable {
                 new TcpPortProbe(environment.transport(), environment.shard()),
                 environment.addresses()::addressOf);
         environment.port().registerControllerDisconnectedListener(detector::onControllerDisconnected);
-        environment.port().setVoteGuard(new LeaderStickiness(this::isLeaderOrTransferring, timers, order));
+        environment.port().setVoteGuard(
+                new LeaderStickiness(this::isLeaderOrTransferring, timers, order, storage::onVoteRequest));
         environment.port().registerLeaderContactListener(timers::onLeaderContact);
+        environment.port().registerLeaderMessageListener(timers::onLeaderMessage);
     }
 
     /**
@@ -123,7 +125,7 @@ public final class RaftNode implements AutoCloseable {
     public void start(List<Voter> firstVoters, QuorumListener listener) throws IOException, RaftRefused {
         events.setListener(listener);
         RaftNodeOptions options = new RaftNodeOptions(environment.transport(), environment.addresses(),
-                members,
+                members, new RaftCallTimes(environment.log().clock(), timers),
                 timers.heartbeatSettings(this::isLeaderOrTransferring));
         storage.configure(options);
         configure(options);

@@ -33,11 +33,12 @@ public record RaftSettings(Voter self, Path directory, Elections elections, Send
      * The times of elections.
      *
      * @param timeoutMs how long a follower waits for its leader before it starts an election, at least 1
-     * @param delayMs the maximum random delay after that, at least 1
+     * @param voteTimeoutMs how long a candidate waits for the outcome of its election, at least 1
+     * @param delayMs the maximum random delay after either, at least 1
      */
-    public record Elections(int timeoutMs, int delayMs) {
+    public record Elections(int timeoutMs, int voteTimeoutMs, int delayMs) {
         public Elections {
-            if (timeoutMs < 1 || delayMs < 1)
+            if (timeoutMs < 1 || voteTimeoutMs < 1 || delayMs < 1)
                 throw new IllegalArgumentException("invalid election timeout");
         }
     }
@@ -65,14 +66,11 @@ public record RaftSettings(Voter self, Path directory, Elections elections, Send
             throw new IllegalArgumentException(directory + " is not a metadata log directory");
     }
 
-    /**
-     * Reads the settings from a node's configuration. JRaft has one timeout for both a silent leader and an election
-     * without an outcome, so the smaller of the two keys is used.
-     */
+    /** Reads the settings from a node's configuration. */
     public static RaftSettings of(NodeConfig config, Voter self) {
-        int silenceMs = Math.min(config.get(QuorumKeys.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS),
-                config.get(QuorumKeys.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS));
-        Elections elections = new Elections(Math.max(MIN_ELECTION_MS, silenceMs),
+        Elections elections = new Elections(
+                Math.max(MIN_ELECTION_MS, config.get(QuorumKeys.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS)),
+                Math.max(MIN_ELECTION_MS, config.get(QuorumKeys.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS)),
                 Math.max(1, config.get(QuorumKeys.CONTROLLER_QUORUM_ELECTION_BACKOFF_MAX_MS)));
         Sending sending = new Sending(
                 Math.max(1, config.get(QuorumKeys.CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS)),

@@ -23,7 +23,7 @@ final class ShardWatchdog {
     /** The interval at which a follower checks whether it has become the leader, in milliseconds. */
     private static final int LEADER_CHECK_MS = 2_000;
 
-    /** The number of probes in a row that may be missed. */
+    /** The number of probes in a row that may be missed on a machine that is not slow. */
     private static final int MAX_MISSED = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardWatchdog.class);
@@ -31,15 +31,17 @@ final class ShardWatchdog {
     private final Shard shard;
     private final Executor workers;
     private final Resignation resignation;
+    private final QuorumSlowness slowness;
     private final AtomicBoolean completed = new AtomicBoolean(true);
     private int missed;
     private volatile @Nullable ScheduledFuture<?> timer;
     private volatile boolean stopped;
 
-    ShardWatchdog(Shard shard, Executor workers, Resignation resignation) {
+    ShardWatchdog(Shard shard, Executor workers, Resignation resignation, QuorumSlowness slowness) {
         this.shard = shard;
         this.workers = workers;
         this.resignation = resignation;
+        this.slowness = slowness;
     }
 
     void start() {
@@ -68,9 +70,9 @@ final class ShardWatchdog {
             if (completed.getAndSet(false)) {
                 missed = 0;
                 shard.execute(() -> completed.set(true));
-            } else if (++missed >= MAX_MISSED) {
-                missed = 0;
+            } else if (++missed >= MAX_MISSED + slowness.measuredExtensionMs() / PROBE_MS) {
                 leave();
+                missed = 0;
             }
         } catch (RejectedExecutionException e) {
             LOG.debug("Failed to probe the controller's shard: {}", e.getMessage());
@@ -81,7 +83,7 @@ final class ShardWatchdog {
         if (!resignation.isLeader())
             return;
         LOG.warn("The controller's shard has been unresponsive for {} ms; transferring leadership",
-                PROBE_MS * (MAX_MISSED + 1));
+                PROBE_MS * (missed + 1));
         workers.execute(resignation::resign);
     }
 }

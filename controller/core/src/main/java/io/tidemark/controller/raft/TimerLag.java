@@ -1,5 +1,6 @@
 package io.tidemark.controller.raft;
 
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -12,10 +13,14 @@ final class TimerLag {
     /** A follower's timer expires about three times per second, so these cover the last five seconds. */
     static final int SAMPLES = 16;
 
+    /** So many late timers are not explained by a few pauses. */
+    static final int FREQUENT = SAMPLES / 4;
+
     private final AtomicLongArray lateMs = new AtomicLongArray(SAMPLES);
     private final AtomicInteger expirations = new AtomicInteger();
     private volatile boolean isMeasured;
     private volatile long lagMs;
+    private volatile long frequentLagMs;
 
     /** Called when a timer has expired, with its delay in milliseconds. */
     void onExpired(long late) {
@@ -23,14 +28,11 @@ final class TimerLag {
         lateMs.set(slot, Math.max(0, late));
         if (slot == SAMPLES - 1)
             isMeasured = true;
-        long longest = 0;
-        long second = 0;
-        for (int i = 0; i < SAMPLES; i++) {
-            long each = lateMs.get(i);
-            second = Math.max(second, Math.min(longest, each));
-            longest = Math.max(longest, each);
-        }
-        lagMs = second;
+        long[] sorted = new long[SAMPLES];
+        Arrays.setAll(sorted, lateMs::get);
+        Arrays.sort(sorted);
+        lagMs = sorted[SAMPLES - 2];
+        frequentLagMs = sorted[SAMPLES - FREQUENT];
     }
 
     /** Whether enough timers have expired since the start. */
@@ -41,5 +43,10 @@ final class TimerLag {
     /** The delay that at least two of the last timers had, in milliseconds. */
     long lagMs() {
         return lagMs;
+    }
+
+    /** The delay that at least {@link #FREQUENT} of the last timers had, in milliseconds. */
+    long frequentLagMs() {
+        return frequentLagMs;
     }
 }

@@ -48,8 +48,8 @@ final class HeartbeatSender {
     private void send() {
         boolean leads = heartbeatSettings.isLeader().getAsBoolean();
         long now = eventLoop.ticker().nanoTime();
-        followers.values()
-                .removeIf(each -> !leads || msSinceResponse(each, now) > heartbeatSettings.leaseMs());
+        int leaseMs = heartbeatSettings.leaseMs().getAsInt();
+        followers.values().removeIf(each -> !leads || msSinceResponse(each, now) > leaseMs);
         followers.forEach((connection, follower) -> {
             // A follower that has just received JRaft's own heartbeat does not need this one.
             if (msSinceResponse(follower, now) >= heartbeatSettings.intervalMs() / 2)

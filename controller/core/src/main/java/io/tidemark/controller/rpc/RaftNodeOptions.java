@@ -20,11 +20,12 @@ public final class RaftNodeOptions extends NodeOptions {
      *     leader stays leader without responses from a majority
      */
     public record HeartbeatSettings(int intervalMs, BooleanSupplier isLeader, IntSupplier maxSilenceMs,
-            int leaseMs) {}
+            IntSupplier leaseMs) {}
 
     private final RpcTransport transport;
     private final VoterRoutes routes;
     private final AppendObserver appends;
+    private final RaftCallMonitor calls;
     private final @Nullable HeartbeatSettings heartbeatSettings;
     private volatile boolean isStarted;
 
@@ -34,10 +35,12 @@ public final class RaftNodeOptions extends NodeOptions {
      * @param appends observes what this node sends while it is the leader
      */
     public RaftNodeOptions(RpcTransport transport, VoterRoutes routes, AppendObserver appends,
+            RaftCallMonitor calls,
             @Nullable HeartbeatSettings heartbeatSettings) {
         this.transport = transport;
         this.routes = routes;
         this.appends = appends;
+        this.calls = calls;
         this.heartbeatSettings = heartbeatSettings;
     }
 
@@ -65,7 +68,7 @@ public final class RaftNodeOptions extends NodeOptions {
     @Override
     public int getLeaderLeaseTimeoutMs() {
         return heartbeatSettings == null ? LEASE_TIMEOUTS * super.getElectionTimeoutMs()
-                : heartbeatSettings.leaseMs();
+                : heartbeatSettings.leaseMs().getAsInt();
     }
 
     @Nullable
@@ -79,6 +82,10 @@ public final class RaftNodeOptions extends NodeOptions {
 
     AppendObserver appendObserver() {
         return appends;
+    }
+
+    RaftCallMonitor callMonitor() {
+        return calls;
     }
 
     RpcTransport transport() {

@@ -12,7 +12,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import io.tidemark.controller.call.HelloRequest;
@@ -42,12 +41,6 @@ final class RaftRpcClient implements RpcClient {
      */
     private static final long CONNECT_GRACE_MS = 20;
 
-    /**
-     * The minimum timeout of a request for a vote. JRaft uses {@link RaftNodeOptions#getElectionTimeoutMs}, which is 0
-     * once the leader is known to be gone.
-     */
-    private static final long MIN_VOTE_MS = 1_000;
-
     private static final Logger LOG = LoggerFactory.getLogger(RaftRpcClient.class);
 
     private final Map<Endpoint, PeerConnection> connections = new ConcurrentHashMap<>();
@@ -55,6 +48,7 @@ final class RaftRpcClient implements RpcClient {
     private volatile @Nullable ReplicatorGroup replicators;
     private volatile VoterRoutes routes = VoterRoutes.BY_NAME;
     private volatile AppendObserver appends = AppendObserver.NONE;
+    private volatile RaftCallMonitor monitor = RaftCallMonitor.NONE;
     private volatile @Nullable HeartbeatSender heartbeats;
     private volatile boolean stopped;
     private int connectTimeoutMs;
@@ -67,6 +61,7 @@ final class RaftRpcClient implements RpcClient {
         transport = node.transport();
         routes = node.routes();
         appends = node.appendObserver();
+        monitor = node.callMonitor();
         heartbeats = node.heartbeatSettings() == null ? null
                 : new HeartbeatSender(node.transport().eventLoop(), node.heartbeatSettings());
         return true;
@@ -207,15 +202,24 @@ final class RaftRpcClient implements RpcClient {
         if (stopped)
             throw new RemotingException("the client is stopped");
         PeerConnection connection = connection(endpoint);
+        RaftCallMonitor.MonitoredCall call = monitor.onSend((Message) request, timeoutMs);
+        InvokeCallback monitored = new FilteredCallback(callback, call.onEnd());
         InvokeCallback observed = request instanceof AppendEntriesRequest append
-                ? new ObservedAppend(callback, appends.onSend(append).andThen(response -> {
-                    if (response.getTerm() == append.getTerm())
-                        onFollowerResponse(connection, append.getTerm());
-                }))
-                : callback;
-        long callTimeoutMs = request instanceof RequestVoteRequest ? Math.max(timeoutMs, MIN_VOTE_MS)
-                : timeoutMs;
-        connection.call((Message) request, observed, callTimeoutMs);
+                ? new FilteredCallback(monitored, observe(append, connection))
+                : monitored;
+        connection.call((Message) request, observed, call.timeoutMs());
+    }
+
+    private RaftCallMonitor.ResponseFilter observe(AppendEntriesRequest request, PeerConnection follower) {
+        Consumer<AppendEntriesResponse> observer = appends.onSend(request);
+        return response -> {
+            if (response instanceof AppendEntriesResponse append) {
+                observer.accept(append);
+                if (append.getTerm() == request.getTerm())
+                    onFollowerResponse(follower, request.getTerm());
+            }
+            return response;
+        };
     }
 
     private void onFollowerResponse(PeerConnection follower, long term) {
@@ -224,14 +228,12 @@ final class RaftRpcClient implements RpcClient {
             more.onAnswer(follower, term);
     }
 
-    /** Passes the response of an AppendEntries request to an observer before JRaft's callback. */
-    private record ObservedAppend(InvokeCallback callback,
-            Consumer<AppendEntriesResponse> observer) implements InvokeCallback {
+    /** Passes a response through a filter before JRaft's callback. */
+    private record FilteredCallback(InvokeCallback callback,
+            RaftCallMonitor.ResponseFilter filter) implements InvokeCallback {
         @Override
         public void complete(@Nullable Object response, @Nullable Throwable cause) {
-            if (cause == null && response instanceof AppendEntriesResponse append)
-                observer.accept(append);
-            callback.complete(response, cause);
+            callback.complete(filter.apply(response), cause);
         }
 
         @Override

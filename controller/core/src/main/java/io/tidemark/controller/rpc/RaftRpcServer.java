@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ public final class RaftRpcServer implements RpcServer {
     private final Map<String, RpcProcessor<Message>> processors = new ConcurrentHashMap<>();
     private final List<ConnectionClosedEventListener> closedListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> leaderContactListeners = new CopyOnWriteArrayList<>();
+    private final List<LongConsumer> leaderMessageListeners = new CopyOnWriteArrayList<>();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
     private final Set<String> appendingPairs = ConcurrentHashMap.newKeySet();
     private final RefusedConnections refused;
@@ -216,8 +218,14 @@ public final class RaftRpcServer implements RpcServer {
         leaderContactListeners.add(listener);
     }
 
+    /** Registers a listener for the term of each message of any leader, also a deposed one; on the event loop. */
+    public void registerLeaderMessageListener(LongConsumer listener) {
+        leaderMessageListeners.add(listener);
+    }
+
     /** Called for each AppendEntries request, with or without entries. On the event loop. */
     void onAppendEntries(long term, long committedIndex) {
+        leaderMessageListeners.forEach(each -> each.accept(term));
         if (firstCommit == null)
             firstCommit = new LeaderCommit(term, committedIndex);
         latestLeaderTerm = Math.max(latestLeaderTerm, term);
@@ -229,6 +237,7 @@ public final class RaftRpcServer implements RpcServer {
      * entries. On the event loop.
      */
     void onHeartbeat(long term) {
+        leaderMessageListeners.forEach(each -> each.accept(term));
         if (term == latestLeaderTerm)
             leaderContactListeners.forEach(Runnable::run);
     }

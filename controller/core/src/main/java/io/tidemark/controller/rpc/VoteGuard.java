@@ -12,6 +12,16 @@ public interface VoteGuard {
         }
 
         @Override
+        public boolean isVoting() {
+            return false;
+        }
+
+        @Override
+        public Runnable onVoteRequest(RequestVoteRequest request) {
+            return () -> {};
+        }
+
+        @Override
         public void onPreVoteGranted() {}
 
         @Override
@@ -23,6 +33,16 @@ public interface VoteGuard {
      * request.
      */
     boolean refuses(RequestVoteRequest request);
+
+    /** Whether this node takes part in an election that is waiting for a disk; it grants no pre-vote then. */
+    boolean isVoting();
+
+    /**
+     * Called before JRaft handles a request for a vote, not a mere pre-vote.
+     *
+     * @return runs when the request has been handled
+     */
+    Runnable onVoteRequest(RequestVoteRequest request);
 
     /** Called when this node has granted a pre-vote to a candidate, which may ask for the vote next. */
     void onPreVoteGranted();

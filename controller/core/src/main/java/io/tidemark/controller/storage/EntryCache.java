@@ -1,5 +1,6 @@
 package io.tidemark.controller.storage;
 
+import com.alipay.sofa.jraft.entity.LogEntry;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -8,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches entries as encoded batches, so that followers that are close behind never need the disk: the latest entries,
  * as they were written, and a few chunks that were read for followers that are further behind. Batches are cached
- * instead of entries, because JRaft changes the ids of entries that it was given. Guarded by the storage's lock.
+ * instead of entries, because JRaft changes the ids of entries that it was given.
+ *
+ * <p>Safe on any thread. It has a lock of its own, because the storage's lock is held by a write that hangs.
  */
 final class EntryCache {
     /** The maximum number of latest entries; a power of two. */
@@ -31,7 +34,7 @@ final class EntryCache {
     }
 
     /** Adds an entry that was written. If it does not follow the latest one, it replaces all of them. */
-    void add(long index, byte[] batch) {
+    synchronized void add(long index, byte[] batch) {
         if (index != nextRecent)
             clearRecent(index);
         if (nextRecent - firstRecent == MAX_RECENT)
@@ -39,7 +42,8 @@ final class EntryCache {
         recent[slot(index)] = batch;
         recentBytes += batch.length;
         nextRecent = index + 1;
-        while (recentBytes > maxRecentBytes) dropOldest();
+        // The last entry stays whatever its size: each heartbeat needs its term.
+        while (recentBytes > maxRecentBytes && firstRecent < index) dropOldest();
     }
 
     private void dropOldest() {
@@ -59,14 +63,18 @@ final class EntryCache {
     }
 
     /** Adds entries that were read, in place of the oldest chunk. */
-    void add(EntryChunk chunk) {
+    synchronized void add(EntryChunk chunk) {
         chunks[oldestChunk] = chunk;
         oldestChunk = (oldestChunk + 1) % CHUNKS;
     }
 
-    /** The batch of an entry, or null when it is not cached. */
-    @Nullable
-    RecordBatch batch(long index) {
+    /** The entry at an index, or null when it is not cached. */
+    synchronized @Nullable LogEntry entry(long index) {
+        RecordBatch batch = batch(index);
+        return batch == null ? null : RaftRecord.read(batch);
+    }
+
+    private @Nullable RecordBatch batch(long index) {
         byte[] bytes = index >= firstRecent && index < nextRecent ? recent[slot(index)] : null;
         if (bytes != null)
             return new RecordBatch().wrap(ByteBuffer.wrap(bytes), 0);
@@ -78,7 +86,7 @@ final class EntryCache {
     }
 
     /** Removes the entries after {@code lastIndexKept}. */
-    void truncateSuffix(long lastIndexKept) {
+    synchronized void truncateSuffix(long lastIndexKept) {
         while (nextRecent > firstRecent && nextRecent - 1 > lastIndexKept) {
             nextRecent--;
             remove(nextRecent);
@@ -86,7 +94,7 @@ final class EntryCache {
         Arrays.fill(chunks, null);
     }
 
-    void clear() {
+    synchronized void clear() {
         clearRecent(0);
         Arrays.fill(chunks, null);
     }

@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
-import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.InvalidRecordException;
@@ -33,15 +32,14 @@ final class EntryReader {
      */
     @Nullable
     LogEntry entry(long index) throws IOException {
-        RecordBatch batch = cache.batch(index);
-        if (batch == null) {
-            EntryChunk chunk = read(log, index, CHUNK_BYTES);
-            if (chunk == null)
-                return null;
-            cache.add(chunk);
-            batch = chunk.batch(index);
-        }
-        return RaftRecord.read(batch);
+        LogEntry cached = cache.entry(index);
+        if (cached != null)
+            return cached;
+        EntryChunk chunk = read(log, index, CHUNK_BYTES);
+        if (chunk == null)
+            return null;
+        cache.add(chunk);
+        return cache.entry(index);
     }
 
     /** Reads and checks at least one batch from {@code index} on; returns null when the log has none there. */

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
@@ -16,6 +17,7 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftStorage implements JRaftServiceFactory {
     public static final String META = "raft-meta";
-    /** JRaft's file in {@link #META}. */
+    /** The file of the term and the vote in {@link #META}. */
     public static final String VOTES = "raft_meta";
     public static final String SNAPSHOTS = "snapshots";
 
     private final Path directory;
     private final LogEnvironment environment;
     private final LogConfig logConfig;
+    private final VoteWriteListener voteWrites;
     private volatile @Nullable SegmentLogStorage log;
     private volatile @Nullable VoteStorage votes;
 
@@ -40,13 +43,15 @@ public final class RaftStorage implements JRaftServiceFactory {
      * Creates the storage of one node.
      *
      * @param directory named {@link SegmentLogStorage#DIRECTORY_NAME}; created if it does not exist
-     * @param environment not shared with another log; its disk must be the machine's, since JRaft writes the term and
-     *     the vote itself
+     * @param environment not shared with another log; its disk must be the machine's, since JRaft writes parts of
+     *     snapshots itself
      */
-    public RaftStorage(Path directory, LogEnvironment environment, LogConfig logConfig) {
+    public RaftStorage(Path directory, LogEnvironment environment, LogConfig logConfig,
+            VoteWriteListener voteWrites) {
         this.directory = directory;
         this.environment = environment;
         this.logConfig = logConfig;
+        this.voteWrites = voteWrites;
     }
 
     /** Creates the directories durably, and configures a node to use them and to sync all writes. */
@@ -82,6 +87,13 @@ public final class RaftStorage implements JRaftServiceFactory {
     public long lastIndex() {
         SegmentLogStorage created = log;
         return created == null ? 0 : created.getLastLogIndex();
+    }
+
+    /** Called on any thread before JRaft handles a request for this node's vote, which then takes a single write. */
+    public void onVoteRequest(RequestVoteRequest request) {
+        VoteStorage created = votes;
+        if (created != null)
+            created.onVoteRequest(request);
     }
 
     /** The current term; 0 before the votes are open. Callable on any thread, which may see it a moment late. */
@@ -125,14 +137,11 @@ public final class RaftStorage implements JRaftServiceFactory {
                 options.getRaftOptions());
     }
 
-    /**
-     * Creates JRaft's own storage for the term and the vote, which writes a temporary file, syncs it, renames it and
-     * syncs the directory.
-     */
+    /** JRaft calls this after it has opened the log. */
     @Override
     public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions raftOptions) {
-        VoteStorage created = new VoteStorage(environment.disk(), directory.resolve(META), raftOptions,
-                this::lastIndex);
+        VoteStorage created = new VoteStorage(environment.disk(), directory.resolve(META),
+                Objects.requireNonNull(log), voteWrites);
         votes = created;
         return created;
     }

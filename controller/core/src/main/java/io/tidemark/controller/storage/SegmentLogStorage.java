@@ -34,8 +34,9 @@ import org.slf4j.LoggerFactory;
  * value counts as this node's acknowledgement.
  *
  * <p>JRaft's threads are not shards, so a lock guards the log instead of an owner. It is held during reads of one
- * chunk, writes into the page cache, and truncations, but not during the fsync of appended entries. A method that
- * fails reports it to JRaft, which stops the node.
+ * chunk, writes into the page cache, and truncations, but not during the fsync of appended entries. Cached entries are
+ * read without it, so heartbeats and replication go on while the volume hangs. A method that fails reports it to JRaft,
+ * which stops the node.
  */
 public final class SegmentLogStorage implements LogStorage {
     /** The directory's name, as in Kafka. */
@@ -193,15 +194,20 @@ public final class SegmentLogStorage implements LogStorage {
      */
     @Override
     public @Nullable LogEntry getEntry(long index) {
-        lock.lock();
         try {
-            Opened current = opened;
-            if (current == null || index > lastIndex)
-                return null;
-            return current.reader().entry(index);
+            LogEntry cached = cache.entry(index);
+            return cached != null ? cached : read(index);
         } catch (LogOfflineException | InvalidRecordException | IOException e) {
             LOG.error("Failed to read raft entry {}: {}", index, e.getMessage());
             return null;
+        }
+    }
+
+    private @Nullable LogEntry read(long index) throws IOException {
+        lock.lock();
+        try {
+            Opened current = opened;
+            return current == null || index > lastIndex ? null : current.reader().entry(index);
         } finally {
             lock.unlock();
         }
@@ -257,7 +263,7 @@ public final class SegmentLogStorage implements LogStorage {
             if (!(outcome instanceof AppendOutcome.Appended))
                 throw new IllegalArgumentException("the log rejected them: " + outcome);
             current.log().write();
-            return current.log().flushing().prepare();
+            return current.log().flushing().prepareRecords();
         } finally {
             lock.unlock();
         }

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes room on a full disk for the small files that JRaft writes itself: without it, a controller would end at the next
- * election. JRaft does not use the {@link Disk}, which frees its ballast when a write finds no space. So something larger
+ * snapshot. JRaft does not use the {@link Disk}, which frees its ballast when a write finds no space. So something larger
  * is written through it first, and deleted. For one thread at a time.
  *
  * @param file is deleted before {@link #make} returns

@@ -6,6 +6,8 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.timer.Timeout;
 import com.alipay.sofa.jraft.util.timer.Timer;
 import com.alipay.sofa.jraft.util.timer.TimerTask;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.config.Voter;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +76,7 @@ class ElectionTimersTest {
 
     /** Creates the timers of a node that has run for a while. */
     private ElectionTimers timersOf(int nodeId) {
-        return timersOf(nodeId, new RaftSettings.Elections(TIMEOUT_MS, DELAY_MS));
+        return timersOf(nodeId, new RaftSettings.Elections(TIMEOUT_MS, TIMEOUT_MS, DELAY_MS));
     }
 
     private ElectionTimers timersOf(int nodeId, RaftSettings.Elections elections) {
@@ -172,7 +174,7 @@ class ElectionTimersTest {
     @Test
     void theLeaseOutlastsOneLostResponse() {
         int everyMs = JRAFT_MS / RaftNode.HEARTBEATS_PER_TIMEOUT;
-        assertThat(timersOf(1).heartbeatSettings(() -> true).leaseMs()).isGreaterThan(3 * everyMs);
+        assertThat(timersOf(1).heartbeatSettings(() -> true).leaseMs().getAsInt()).isGreaterThan(3 * everyMs);
     }
 
     private void expireLate(ElectionTimers timers, long lateMs) {
@@ -190,10 +192,11 @@ class ElectionTimersTest {
         assertThat(silenceAllowedMs(timers)).as("after one that was late").isEqualTo(TIMEOUT_MS);
         expireLate(timers, 300);
         assertThat(silenceAllowedMs(timers)).as("after two").isEqualTo(TIMEOUT_MS + 2 * 200);
+        for (int i = 0; i < TimerLag.SAMPLES; i++) expireLate(timers, 0);
         expireLate(timers, 60_000);
         expireLate(timers, 60_000);
         assertThat(silenceAllowedMs(timers)).as("at most")
-                .isEqualTo(TIMEOUT_MS + ElectionTimers.MAX_LAG_TIMEOUTS * TIMEOUT_MS);
+                .isEqualTo(TIMEOUT_MS + QuorumSlowness.MAX_LAG_TIMEOUTS * TIMEOUT_MS);
         for (int i = 0; i < TimerLag.SAMPLES - 1; i++) expireLate(timers, 0);
         assertThat(silenceAllowedMs(timers)).as("once they are in time").isEqualTo(TIMEOUT_MS);
     }
@@ -209,9 +212,9 @@ class ElectionTimersTest {
 
     @Test
     void aNodeThatHasJustStartedGivesItsLeaderTheMaximumTime() {
-        ElectionTimers timers = newTimersOf(1, new RaftSettings.Elections(TIMEOUT_MS, DELAY_MS));
+        ElectionTimers timers = newTimersOf(1, new RaftSettings.Elections(TIMEOUT_MS, TIMEOUT_MS, DELAY_MS));
         assertThat(silenceAllowedMs(timers))
-                .isEqualTo(TIMEOUT_MS + ElectionTimers.MAX_LAG_TIMEOUTS * TIMEOUT_MS);
+                .isEqualTo(TIMEOUT_MS + QuorumSlowness.MAX_LAG_TIMEOUTS * TIMEOUT_MS);
         assertThat(delayMs(timersOf(1).electionTimer(), JRAFT_MS)).as("with no leader yet")
                 .isEqualTo(TIMEOUT_MS);
     }
@@ -244,7 +247,7 @@ class ElectionTimersTest {
     @Test
     void aVoteThatIsSplitAfterTheEndOfTheLeadersProcessIsRepeatedSoon() {
         for (int node : List.of(1, 3)) {
-            ElectionTimers timers = timersOf(node, new RaftSettings.Elections(30_000, 10_000));
+            ElectionTimers timers = timersOf(node, new RaftSettings.Elections(30_000, 30_000, 10_000));
             timers.onLeaderContact();
             timers.onLeaderGone();
             timers.startElection();
@@ -268,5 +271,19 @@ class ElectionTimersTest {
         assertThat(delayMs(timers.electionTimer(), JRAFT_MS)).as("after a failed pre-vote").isEqualTo(50);
         clock.advanceMs(50);
         assertThat(delayMs(timers.electionTimer(), JRAFT_MS)).isEqualTo(40);
+    }
+
+    @Test
+    void eachOfKafkasTwoTimeoutKeysTakesEffectAlone() {
+        ElectionTimers patient = timersWith("controller.quorum.fetch.timeout.ms=2000");
+        assertThat(silenceAllowedMs(patient)).isEqualTo(2_000);
+        assertThat(delayMs(patient.voteTimer(), 0)).isEqualTo(TIMEOUT_MS);
+        ElectionTimers slow = timersWith("controller.quorum.election.timeout.ms=1000");
+        assertThat(silenceAllowedMs(slow)).isEqualTo(TIMEOUT_MS);
+        assertThat(delayMs(slow.voteTimer(), 0)).isEqualTo(1_000);
+    }
+
+    private ElectionTimers timersWith(String setting) {
+        return timersOf(1, RaftSettings.of(NodeConfigs.of(setting), new Voter(1, "host", 9093)).elections());
     }
 }

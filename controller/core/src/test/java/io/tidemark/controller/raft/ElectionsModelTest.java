@@ -170,12 +170,12 @@ class ElectionsModelTest {
             int before = newestTerm();
             starve(60_000);
             terms.addAndGet(newestTerm() - before);
-            pass(15_000);
+            pass(6 * QuorumSlowness.HALF_LIFE_MS);
             ModelVoter hung = leader();
             hung.process.pause();
             pass(FAILOVER_MS);
             assertThat(leader().term()).as("once it is calm again").isEqualTo(hung.term() + 1);
         });
-        assertThat(terms.get()).as("terms in %d minutes", SEEDS).isLessThan(SEEDS);
+        assertThat(terms.get()).as("terms in %d minutes", SEEDS).isLessThan(SEEDS / 4);
     }
 }

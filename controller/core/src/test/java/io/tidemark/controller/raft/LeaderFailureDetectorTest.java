@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the failover after the end of the leader's process, long before the election timeout. */
 class LeaderFailureDetectorTest {
-    private static final RaftSettings.Elections LONG = new RaftSettings.Elections(30_000, 10_000);
+    private static final RaftSettings.Elections LONG = new RaftSettings.Elections(30_000, 30_000, 10_000);
 
     @TempDir
     Path root = Path.of("");
@@ -64,7 +64,7 @@ class LeaderFailureDetectorTest {
         });
     }
 
-    private static MetadataRecord event(Voter voter) {
+    static MetadataRecord event(Voter voter) {
         return Events.voterAdded(voter.nodeId(), new Uuid(voter.nodeId(), 1),
                 Listener.newBuilder().setName("CONTROLLER").setHost(voter.host()).setPort(voter.port())
                         .setSecurityProtocol("PLAINTEXT").build());

@@ -18,7 +18,7 @@ class LeaderStickinessTest {
 
     /** The maximum silence of a leader. */
     private static final int LONG_MS = ModelVoter.ELECTIONS.timeoutMs()
-            * (1 + ElectionTimers.MAX_LAG_TIMEOUTS);
+            * (1 + QuorumSlowness.MAX_LAG_TIMEOUTS);
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedClock clock = scheduler.clock();
@@ -27,7 +27,7 @@ class LeaderStickinessTest {
     private final ElectionTimers timers = new ElectionTimers(timer, timer, clock, ModelVoter.ELECTIONS,
             order);
     private final AtomicBoolean leads = new AtomicBoolean();
-    private final LeaderStickiness stickiness = new LeaderStickiness(leads::get, timers, order);
+    private final LeaderStickiness stickiness = new LeaderStickiness(leads::get, timers, order, _ -> {});
 
     private boolean refuses(int candidate, boolean isPre) {
         return stickiness.refuses(RequestVoteRequest.newBuilder().setGroupId("group").setPeerId("any")

@@ -18,7 +18,7 @@ class MetadataStateMachineTest {
         try (ServerSocket free = new ServerSocket(0)) {
             voter = new Voter(1, "127.0.0.1", free.getLocalPort());
         }
-        RaftSettings.Elections elections = new RaftSettings.Elections(300, 150);
+        RaftSettings.Elections elections = new RaftSettings.Elections(300, 300, 150);
         try (RaftMember lone = new RaftMember(directory, voter, List.of(voter), elections, Long.MAX_VALUE)) {
             Await.until("it is active", lone.controller::isActive);
             lone.controller.propose(List.of(Events.featureLevel("metadata.version", 99)));

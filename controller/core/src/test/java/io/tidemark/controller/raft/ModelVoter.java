@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * log, so a candidate's log is always long enough. Each process has two threads: the network's and JRaft's.
  */
 final class ModelVoter {
-    static final RaftSettings.Elections ELECTIONS = new RaftSettings.Elections(300, 150);
+    static final RaftSettings.Elections ELECTIONS = new RaftSettings.Elections(300, 300, 150);
     private static final int JRAFT_MS = ElectionTimers.JRAFT_TIMEOUTS * ELECTIONS.timeoutMs();
     private static final int HEARTBEAT_MS = JRAFT_MS / RaftNode.HEARTBEATS_PER_TIMEOUT;
 
@@ -84,7 +84,7 @@ final class ModelVoter {
         order.onImage(image);
         timers = new ElectionTimers(new SimulatedTimer(network), new SimulatedTimer(jraft), scheduler.clock(),
                 ELECTIONS, order);
-        stickiness = new LeaderStickiness(this::leads, timers, order);
+        stickiness = new LeaderStickiness(this::leads, timers, order, _ -> {});
         heartbeatSettings = timers.heartbeatSettings(this::leads);
         electionTimer = timer(JRAFT_MS, timers.electionTimer(), this::onElectionTimeout);
         voteTimer = timer(JRAFT_MS, timers.voteTimer(), this::onVoteTimeout);
@@ -253,7 +253,8 @@ final class ModelVoter {
     }
 
     private boolean isAlive(int voter) {
-        return voter == id || nowMs() - lastResponseMs.getOrDefault(voter, 0L) <= heartbeatSettings.leaseMs();
+        return voter == id
+                || nowMs() - lastResponseMs.getOrDefault(voter, 0L) <= heartbeatSettings.leaseMs().getAsInt();
     }
 
     private void sendAppendEntries(int led) {
@@ -261,6 +262,7 @@ final class ModelVoter {
             return;
         sendToOthers(other -> {
             other.latestLeaderTerm = Math.max(other.latestLeaderTerm, led);
+            other.timers.onLeaderMessage(led);
             other.timers.onLeaderContact();
             other.jraft.execute(() -> other.follow(this, led));
         });
@@ -290,6 +292,7 @@ final class ModelVoter {
         if (!leads() || term != led)
             return;
         sendToOthers(other -> {
+            other.timers.onLeaderMessage(led);
             if (other.latestLeaderTerm == led)
                 other.timers.onLeaderContact();
         });

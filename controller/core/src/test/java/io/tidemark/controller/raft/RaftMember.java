@@ -2,6 +2,7 @@ package io.tidemark.controller.raft;
 
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;
@@ -42,21 +43,27 @@ final class RaftMember implements AutoCloseable {
 
     RaftMember(Path directory, Voter self, List<Voter> voters, long bytesBetweenSnapshots)
             throws IOException, RaftRefused {
-        this(directory, self, voters, new RaftSettings.Elections(300, 150), bytesBetweenSnapshots);
+        this(directory, self, voters, new RaftSettings.Elections(300, 300, 150), bytesBetweenSnapshots);
     }
 
     /** @param voters the first voters of the quorum; empty when this one is added later */
     RaftMember(Path directory, Voter self, List<Voter> voters, RaftSettings.Elections elections,
             long bytesBetweenSnapshots) throws IOException, RaftRefused {
+        this(directory, self, voters, elections, bytesBetweenSnapshots, OsDisk.INSTANCE, self.port());
+    }
+
+    /** @param bindPort the port that it listens on; 0 for any */
+    RaftMember(Path directory, Voter self, List<Voter> voters, RaftSettings.Elections elections,
+            long bytesBetweenSnapshots, Disk disk, int bindPort) throws IOException, RaftRefused {
         RaftRuntime.prepare();
         RpcTransport transport = new RpcTransport(shards.shard(1).eventLoop(), workers, workers,
                 RpcCallServer.TYPES, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(self.nodeId()),
                 new RpcCounters(), TlsTransition.REQUIRED);
-        port = new RaftRpcServer(new InetSocketAddress(self.host(), self.port()), transport, snapshots);
+        port = new RaftRpcServer(new InetSocketAddress(self.host(), bindPort), transport, snapshots);
         new RpcCallServer(shards.shard(0), new AcceptAllCallServer(self.nodeId())).serveOn(port);
         if (!port.init(null))
             throw new IOException("no port " + self);
-        LogEnvironment log = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
+        LogEnvironment log = new LogEnvironment(disk, SystemClock.INSTANCE,
                 SystemRandomness.INSTANCE, faults, 16);
         RaftSettings settings = new RaftSettings(self,
                 directory.resolve(SegmentLogStorage.DIRECTORY_NAME), elections,
@@ -73,6 +80,10 @@ final class RaftMember implements AutoCloseable {
             faults.assertNothingBroken();
             throw e;
         }
+    }
+
+    int boundPort() {
+        return port.boundPort();
     }
 
     RaftNode node() {

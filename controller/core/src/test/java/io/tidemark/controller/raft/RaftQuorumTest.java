@@ -49,7 +49,7 @@ class RaftQuorumTest {
     private final List<Voter> voters = new ArrayList<>();
     private final Map<Integer, RaftMember> running = new LinkedHashMap<>();
     private long bytesBetweenSnapshots = NO_SNAPSHOTS;
-    private RaftSettings.Elections elections = new RaftSettings.Elections(300, 150);
+    private RaftSettings.Elections elections = new RaftSettings.Elections(300, 300, 150);
 
     private void start(int members) throws Exception {
         List<ServerSocket> sockets = new ArrayList<>();
@@ -296,7 +296,7 @@ class RaftQuorumTest {
     /** The follower repeatedly has no contact for longer than an election timeout. Takes ten seconds of real time. */
     @Test
     void aFollowerWhoseNetworkStallsEndsNoTerm() throws Exception {
-        elections = new RaftSettings.Elections(1_000, 500);
+        elections = new RaftSettings.Elections(1_000, 1_000, 500);
         start(3);
         commit("before");
         requireEqualImages();

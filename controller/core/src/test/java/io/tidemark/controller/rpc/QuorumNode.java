@@ -19,6 +19,7 @@ import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.storage.RaftStorage;
 import io.tidemark.controller.storage.SegmentLogStorage;
+import io.tidemark.controller.storage.VoteWriteListener;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.FailingFaultHandler;
@@ -53,10 +54,12 @@ final class QuorumNode {
                 RpcCallServer.TYPES, tls, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
                 TlsTransition.REQUIRED);
         RaftNodeOptions options = new RaftNodeOptions(transport, VoterRoutes.BY_NAME, AppendObserver.NONE,
+                RaftCallMonitor.NONE,
                 null);
         LogEnvironment environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 SystemRandomness.INSTANCE, faults, 16);
-        new RaftStorage(directory.resolve(SegmentLogStorage.DIRECTORY_NAME), environment, SMALL_SEGMENTS)
+        new RaftStorage(directory.resolve(SegmentLogStorage.DIRECTORY_NAME), environment, SMALL_SEGMENTS,
+                VoteWriteListener.NONE)
                 .configure(options);
         options.setFsm(words);
         options.setElectionTimeoutMs(300);

@@ -63,7 +63,7 @@ class TidyTest {
                             "key stores are loaded by I/O threads, never by a shard",
                             "common/tls/StoreExchange",
                             "key stores are loaded by I/O threads, never by a shard",
-                            "controller/storage/SegmentLogStorage",
+                            "controller/storage/",
                             "its callers are JRaft's threads, never a shard",
                             "deploy/junit/", "its callers are the threads of an application's tests",
                             "cli/verify/history/HistoryWriter",

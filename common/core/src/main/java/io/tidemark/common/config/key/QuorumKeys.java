@@ -31,7 +31,8 @@ public final class QuorumKeys {
             .atLeast(0).served()
             .changedFrom("1000", "No metadata can change without a leader.")
             .doc("How long a controller waits for the outcome of an election before it starts another."
-                    + " The smaller of this and `controller.quorum.fetch.timeout.ms` is used for both, and at least 50.");
+                    + " The time in which votes are written to disk is added. After the leader's process has ended, a"
+                    + " split vote is repeated sooner. Values below 50 count as 50.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_FETCH_TIMEOUT_MS = TABLE
             .ms("controller.quorum.fetch.timeout.ms", ELECTION_MS)
             .atLeast(0).served()
@@ -39,7 +40,8 @@ public final class QuorumKeys {
                     "A failed controller should be replaced within half a second, and an unnecessary"
                             + " election takes milliseconds.")
             .doc("How long a controller waits for a heartbeat of the leader before it starts an election."
-                    + " The leader sends four in that time. Raise it if the network or the disks pause for longer.");
+                    + " It is extended automatically on a busy machine, and slow disks do not delay heartbeats. Raise"
+                    + " it, on all controllers, if the network pauses for longer. Values below 50 count as 50.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_ELECTION_BACKOFF_MAX_MS = TABLE
             .ms("controller.quorum.election.backoff.max.ms", ELECTION_MS / 2)
             .atLeast(0).served()
@@ -47,7 +49,9 @@ public final class QuorumKeys {
             .doc("The maximum random backoff between two elections, so that candidates do not keep colliding.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS = TABLE
             .ms("controller.quorum.request.timeout.ms", 2_000)
-            .atLeast(0).served().doc("The timeout of requests between controllers.");
+            .atLeast(0).served()
+            .doc("The timeout of requests that copy the metadata log to another controller. It grows by up to"
+                    + " 10 s while they are slow.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_RETRY_BACKOFF_MS = TABLE
             .ms("controller.quorum.retry.backoff.ms", 20)
             .atLeast(0).noEffect()

@@ -65,23 +65,26 @@ public final class ClusterReader {
     private ObservedCluster readWith(@Nullable Collection<String> topics) throws CommandException {
         DescribeClusterResult cluster = admin.describeCluster(
                 new DescribeClusterOptions().includeFencedBrokers(true).timeoutMs(RESPONSE_TIMEOUT_MS));
+        // A bootstrap server that hangs must not use up the timeouts of the other requests.
+        Collection<Node> nodes = clusterClient.await(cluster.nodes());
         KafkaFuture<QuorumInfo> quorum = admin.describeMetadataQuorum(
                 new DescribeMetadataQuorumOptions().timeoutMs(CONTROLLER_TIMEOUT_MS)).quorumInfo();
         KafkaFuture<FeatureMetadata> features = admin
                 .describeFeatures(new DescribeFeaturesOptions().timeoutMs(RESPONSE_TIMEOUT_MS))
                 .featureMetadata();
-        Collection<Node> nodes = clusterClient.await(cluster.nodes());
         Map<Node, NodeStatusResult> statuses = clusterClient.nodeStatusClient().ask(nodes, request(topics),
                 STATUS_TIMEOUT);
-        Map<Integer, List<ObservedDirectory>> directories = new DirectoryReader(admin)
-                .read(nodes.stream().filter(node -> !(statuses.get(node) instanceof NotAnswered))
-                        .map(Node::id)
-                        .toList());
+        // The admin client has no address of a fenced broker, and would wait for one.
+        DirectoryReader directories = new DirectoryReader(admin, nodes.stream()
+                .filter(node -> !node.isFenced() && !(statuses.get(node) instanceof NotAnswered))
+                .map(Node::id)
+                .toList());
         TopicReader topicReader = new TopicReader(clusterClient, unread);
         List<ObservedPartition> partitions = topicReader.partitions(topics);
         Map<String, Integer> minInsyncReplicas = topicReader.minInsyncReplicas(partitions);
         ObservedQuorum observedQuorum = new QuorumReader(statuses.values()).read(quorum);
-        return new ObservedCluster(clusterClient.await(cluster.clusterId()), nodes(statuses, directories),
+        return new ObservedCluster(clusterClient.await(cluster.clusterId()),
+                nodes(statuses, directories.await()),
                 observedQuorum, partitions, minInsyncReplicas, features(features), unread);
     }
 

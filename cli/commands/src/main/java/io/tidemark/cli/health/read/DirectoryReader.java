@@ -17,19 +17,17 @@ final class DirectoryReader {
     /** Disks are a minor part of the status, so a broker that hangs since its status was read delays it only shortly. */
     private static final int TIMEOUT_MS = 5_000;
 
-    private final Admin admin;
+    private final Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> futures;
 
-    DirectoryReader(Admin admin) {
-        this.admin = admin;
+    /** Sends the requests. */
+    DirectoryReader(Admin admin, Collection<Integer> brokers) {
+        futures = admin.describeLogDirs(brokers, new DescribeLogDirsOptions().timeoutMs(TIMEOUT_MS))
+                .descriptions();
     }
 
     /** The directories by broker; a broker that does not respond, or does not permit it, is absent. */
-    Map<Integer, List<ObservedDirectory>> read(Collection<Integer> brokers) {
+    Map<Integer, List<ObservedDirectory>> await() {
         Map<Integer, List<ObservedDirectory>> directories = new HashMap<>();
-        if (brokers.isEmpty())
-            return directories;
-        Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> futures = admin
-                .describeLogDirs(brokers, new DescribeLogDirsOptions().timeoutMs(TIMEOUT_MS)).descriptions();
         futures.forEach((broker, future) -> ClusterReader.orNothing(future)
                 .ifPresent(described -> directories.put(broker, directories(described))));
         return directories;

@@ -2,6 +2,7 @@ package io.tidemark.broker.metrics;
 
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.metrics.SourceWaits;
 import io.tidemark.common.metrics.ValuesUnavailableException;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
@@ -67,7 +68,7 @@ final class MetricCollector {
         try {
             thread.execute(() -> {
                 next.set(null);
-                fill(page);
+                SourceWaits.ofOnePage(() -> fill(page));
             });
         } catch (RejectedExecutionException e) {
             next.set(null);

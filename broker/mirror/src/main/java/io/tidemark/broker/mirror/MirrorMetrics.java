@@ -6,7 +6,7 @@ import io.tidemark.common.metadata.image.PartitionVector;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.metrics.ValuesUnavailableException;
+import io.tidemark.common.metrics.SourceWaits;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.mirror.MirrorDescription;
@@ -16,9 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -28,7 +25,6 @@ record MirrorMetrics(int brokerId, Supplier<ClusterImage> images, MirrorDescript
         ToLongFunction<String> copiedBytes)
         implements
             MetricSource {
-    private static final int TIMEOUT_MS = 5_000;
     private static final double MS_PER_SECOND = 1_000;
 
     @Override
@@ -37,12 +33,7 @@ record MirrorMetrics(int brokerId, Supplier<ClusterImage> images, MirrorDescript
         CompletableFuture<List<MirrorDescription>> described = new CompletableFuture<>();
         descriptions.describe(image, image.mirrors().all().stream().filter(each -> !each.getEnded()).toList(),
                 _ -> true, described::complete);
-        try {
-            described.get(TIMEOUT_MS, TimeUnit.MILLISECONDS).forEach(each -> add(page, each));
-        } catch (ExecutionException | TimeoutException e) {
-            throw new ValuesUnavailableException(
-                    "The shards did not describe the mirrors in " + TIMEOUT_MS + " ms", e);
-        }
+        SourceWaits.await(described, "the shards of the mirrors").forEach(each -> add(page, each));
     }
 
     private void add(MetricPage page, MirrorDescription mirror) {

@@ -5,9 +5,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -18,9 +15,6 @@ import java.util.function.Supplier;
 public final class ShardSlices {
     /** The number of items that a shard reads in one task. It should need less than a quarter of a millisecond. */
     public static final int SLICE = 256;
-
-    /** How long a shard may take to begin and end a task, in milliseconds. */
-    private static final int TIMEOUT_MS = 5_000;
 
     private ShardSlices() {}
 
@@ -69,17 +63,6 @@ public final class ShardSlices {
                 result.completeExceptionally(e);
             }
         });
-        return await(shard, result);
-    }
-
-    /** Waits for the result of work that a shard has been given; fails as {@link #read} does. */
-    public static <R> R await(Shard shard, CompletableFuture<R> result) throws InterruptedException {
-        try {
-            return result.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new ValuesUnavailableException(shard + " did not respond in " + TIMEOUT_MS + " ms", e);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("Reading the state of " + shard + " failed", e.getCause());
-        }
+        return SourceWaits.await(result, shard);
     }
 }

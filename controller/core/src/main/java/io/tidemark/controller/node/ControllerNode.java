@@ -10,6 +10,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.metrics.ProbedSource;
 import io.tidemark.common.port.BallastDisk;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
@@ -153,7 +154,7 @@ public final class ControllerNode implements AutoCloseable {
 
     private void addMetrics(AutomaticBalance balance) {
         metrics.addAll(List.of(new ControllerMetrics(shard(), active, committed::uncleanElections, counters),
-                raft.metrics(), balance));
+                new ProbedSource("the raft node", raft.metrics(), raft::hasLeader, workers), balance));
     }
 
     private ClusterImage image() {

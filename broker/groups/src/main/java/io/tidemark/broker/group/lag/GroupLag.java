@@ -11,7 +11,7 @@ import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.metrics.ValuesUnavailableException;
+import io.tidemark.common.metrics.SourceWaits;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.record.NextRecordTime;
 import java.util.ArrayList;
@@ -23,9 +23,6 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
@@ -36,9 +33,6 @@ import org.apache.kafka.common.TopicPartition;
 public final class GroupLag implements MetricSource {
     /** The maximum number of committed offsets whose next records are searched for one page. */
     static final int MAX_SEARCHES = 50_000;
-
-    /** How long the coordinators may take to return their states, in milliseconds. */
-    private static final int STATES_TIMEOUT_MS = 5_000;
 
     private final GroupCoordinators coordinators;
     private final MetadataCache images;
@@ -84,12 +78,7 @@ public final class GroupLag implements MetricSource {
             return List.of();
         CompletableFuture<List<GroupsState>> states = new CompletableFuture<>();
         coordinators.queryAll((_, step) -> step.committed(), (all, _) -> states.complete(all));
-        try {
-            return states.get(STATES_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-            throw new ValuesUnavailableException(
-                    "Timed out listing the groups after " + STATES_TIMEOUT_MS + " ms", e);
-        }
+        return SourceWaits.await(states, "the group coordinators");
     }
 
     private boolean isInSync(TopicIdPartition partition, ClusterImage image) {

@@ -113,6 +113,24 @@ groups:
           summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} of its space left"
           description: "A full disk refuses records. 'tidemark topics list' shows which topics are large; a lower retention.ms or 'tidemark reassign' makes room."
 
+      - alert: TidemarkDiskStalled
+        expr: tidemark_disk_stalled{job="tidemark"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} does not respond"
+          description: "An operation hangs. Check the volume and the kernel's log; 'tidemark cluster status' shows what is affected."
+
+      - alert: TidemarkDiskSlow
+        expr: tidemark_disk_slow{job="tidemark"} == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} is slow"
+          description: "Compare its load with the volume's limits on throughput and IOPS; 'tidemark cluster status' shows what is affected."
+
       - alert: TidemarkDiskFailed
         expr: kafka_log_logmanager_offlinelogdirectorycount{job="tidemark"} > 0
         labels:

@@ -81,6 +81,26 @@ tests:
           - labels: 'ALERTS{alertname="TidemarkDiskFillsUp", alertstate="firing", directory="/d", instance="a", job="tidemark", severity="warning"}'
             value: 1
 
+  # A disk is slow and stalls once for a moment, then for good.
+  - interval: 1m
+    input_series:
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="a"}'
+        values: 1x20
+      - series: 'tidemark_disk_slow{job="tidemark", instance="a", directory="/d"}'
+        values: 1x20
+      - series: 'tidemark_disk_stalled{job="tidemark", instance="a", directory="/d"}'
+        values: 0 0 1 0x5 1x10
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - labels: '{alertname="TidemarkDiskSlow"}'
+            value: 1
+          - labels: '{alertname="TidemarkDiskStalled"}'
+            value: 1
+
   # A node is restarted in order: for 45 seconds it does not answer, is fenced, and its replicas are out of sync.
   - interval: 15s
     input_series:

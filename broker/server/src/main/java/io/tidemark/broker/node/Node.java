@@ -10,6 +10,7 @@ import io.tidemark.common.port.IoReason;
 import io.tidemark.controller.identity.IdentityRefused;
 import io.tidemark.controller.node.ControllerNode;
 import io.tidemark.controller.raft.RaftRefused;
+import io.tidemark.controller.raft.RaftSettings;
 import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
 import java.util.List;
@@ -32,12 +33,17 @@ public final class Node {
     private @Nullable ControllerNode controller;
     private @Nullable ControllerTools tools;
     private @Nullable BrokerNode broker;
-    private final NodeMonitoring monitoring = new NodeMonitoring();
+    private final NodeMonitoring monitoring;
 
     public Node(NodeConfig config, NodeEnvironment environment) {
         this.config = config;
         this.environment = environment;
         config.logDirs().forEach(environment.disk()::use);
+        if (config.roles().contains(NodeConfig.Role.BROKER))
+            config.logDirs().forEach(environment.diskLatency()::addLogDirectory);
+        if (config.roles().contains(NodeConfig.Role.CONTROLLER))
+            environment.diskLatency().addMetadataLog(RaftSettings.directory(config));
+        monitoring = new NodeMonitoring(environment.diskLatency());
     }
 
     /**

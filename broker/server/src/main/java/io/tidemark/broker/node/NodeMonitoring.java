@@ -23,10 +23,15 @@ import org.slf4j.LoggerFactory;
 final class NodeMonitoring implements MonitoredNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMonitoring.class);
 
+    private final MetricSource disks;
     private volatile @Nullable BrokerNode broker;
     private volatile @Nullable ControllerNode controller;
     private volatile boolean isServing;
     private @Nullable MonitoringServer server;
+
+    NodeMonitoring(MetricSource disks) {
+        this.disks = disks;
+    }
 
     /** Starts to respond if the node has a listener for it. Without its port, the node serves clients all the same. */
     void begin(NodeConfig config, Clock clock) {
@@ -62,6 +67,7 @@ final class NodeMonitoring implements MonitoredNode {
     public List<MetricSource> metrics() {
         List<MetricSource> sources = new ArrayList<>();
         sources.add(new ProcessMetrics());
+        sources.add(disks);
         BrokerNode ofClients = broker;
         if (ofClients != null)
             sources.addAll(ofClients.metrics());

@@ -1,0 +1,51 @@
+package io.tidemark.broker.latency;
+
+import io.tidemark.common.metrics.MetricPage;
+import io.tidemark.common.port.Clock;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** The meters of a log directory, or of the metadata log. Safe on any thread. */
+final class DirectoryMeters {
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final double MS_PER_SECOND = 1e3;
+
+    private final Path directory;
+    private final Map<OperationKind, OperationMeter> meters = new EnumMap<>(OperationKind.class);
+
+    DirectoryMeters(Path directory, boolean isMetadataLog, Clock clock) {
+        this.directory = directory;
+        for (OperationKind each : OperationKind.values())
+            meters.put(each, new OperationMeter(clock, LatencyLimits.of(each, isMetadataLog)));
+    }
+
+    boolean contains(Path path) {
+        return path.startsWith(directory);
+    }
+
+    OperationMeter of(OperationKind operation) {
+        return Objects.requireNonNull(meters.get(operation));
+    }
+
+    void addTo(MetricPage page) {
+        String name = directory.toString();
+        meters.forEach((operation, meter) -> {
+            page.counter("tidemark_disk_operations_total", "Completed disk operations.", "directory",
+                    "operation")
+                    .add(meter.count(), name, operation.label());
+            page.counter("tidemark_disk_operation_seconds_total",
+                    "The time that completed disk operations took.",
+                    "directory", "operation")
+                    .add(meter.totalNanos() / NANOS_PER_SECOND, name, operation.label());
+            page.gauge("tidemark_disk_pending_seconds",
+                    "The age of the oldest disk operation that has not returned.",
+                    "directory", "operation").add(meter.pendingMs() / MS_PER_SECOND, name, operation.label());
+        });
+        page.gauge("tidemark_disk_stalled", "1 while a disk operation hangs.", "directory")
+                .add(meters.values().stream().anyMatch(each -> each.stalledMs().isPresent()) ? 1 : 0, name);
+        page.gauge("tidemark_disk_slow", "1 while disk operations repeatedly take too long.", "directory")
+                .add(meters.values().stream().anyMatch(each -> each.slowMs().isPresent()) ? 1 : 0, name);
+    }
+}

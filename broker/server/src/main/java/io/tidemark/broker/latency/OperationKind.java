@@ -1,0 +1,17 @@
+package io.tidemark.broker.latency;
+
+import java.util.Locale;
+
+/** The kinds of operations whose latency is measured. */
+enum OperationKind {
+    READ,
+    WRITE,
+    FSYNC,
+
+    /** Opening, truncating, renaming or deleting a file, or creating a directory. */
+    FILE;
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,5 +1,7 @@
 package io.tidemark.controller.active;
 
+import java.util.Optional;
+import io.tidemark.common.metadata.record.RequestReceipt;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.QuorumImage;
@@ -53,6 +55,7 @@ public final class QuorumController implements QuorumListener {
     private final List<ControllerActivationListener> activationListeners = new ArrayList<>();
     private final CommandQueue queue;
     private final RunningSweeps sweeps;
+    private final CommittedReceipts receipts = new CommittedReceipts();
     private ClusterImage committed = ClusterImage.EMPTY;
     private ReportedLogEnds logEnds = ReportedLogEnds.NONE;
     private ReplicaCapacities capacities = ReplicaCapacities.NONE;
@@ -115,6 +118,19 @@ public final class QuorumController implements QuorumListener {
         shard.requireOwner(this);
         SpeculativeState state = role.speculativeState();
         return state == null ? committed : state.image();
+    }
+
+    /** Returns the receipt of a request whose records are in the {@link #newest} image. */
+    public Optional<RequestReceipt> receipt(long requestId) {
+        shard.requireOwner(this);
+        return receipts.find(requestId).or(
+                () -> Optional.ofNullable(role.speculativeState()).flatMap(state -> state.receipt(requestId)));
+    }
+
+    /** Returns whether each request that was carried out at this offset or later has its {@link #receipt}. */
+    public boolean hasAllReceiptsFrom(long offset) {
+        shard.requireOwner(this);
+        return receipts.isCompleteFrom(offset);
     }
 
     public boolean isActive() {
@@ -224,7 +240,7 @@ public final class QuorumController implements QuorumListener {
                 .setControllerId(config.nodeId()).setAtMs(clock.wallMs())).build());
         if (committed.clusterId().isEmpty())
             records.addAll(formation.records());
-        Refusal refusal = state.propose(records, false);
+        Refusal refusal = state.propose(records, null, false);
         if (refusal != null)
             throw faults.handleFault("The barrier of epoch " + term + " was refused: " + refusal.why(), null);
     }
@@ -249,6 +265,7 @@ public final class QuorumController implements QuorumListener {
         if (role.speculativeState() != null)
             throw faults.handleFault("A snapshot replaced the leader's image: " + image, null);
         committed = image;
+        receipts.onMissedBefore(image.endOffset());
     }
 
     @Override
@@ -256,6 +273,8 @@ public final class QuorumController implements QuorumListener {
         shard.requireOwner(this);
         for (Committed entry : entries) {
             committed = entry.replayed().after();
+            if (entry.batch() != null && entry.replayed().followed())
+                receipts.onApplied(entry.offset(), entry.batch());
             SpeculativeState leading = role.speculativeState();
             if (leading == null)
                 continue;
@@ -381,7 +400,7 @@ public final class QuorumController implements QuorumListener {
         R response = controllerResult.response();
         DeferredResponse<R> deferred = new DeferredResponse<>(submitted.callback(), response,
                 command.responseBytes(response), !controllerResult.records().isEmpty());
-        Refusal refusal = proposeAndAwait(controllerResult.records(), deferred, false, state);
+        Refusal refusal = proposeAndAwait(controllerResult.records(), controllerResult.receipt(), deferred, false, state);
         if (refusal != null)
             refuse(command, refusal, submitted.callback());
     }
@@ -389,9 +408,9 @@ public final class QuorumController implements QuorumListener {
     /**
      * A response that was decided on the speculative image is sent only once all batches in that image are committed.
      */
-    private @Nullable Refusal proposeAndAwait(List<MetadataRecord> records,
+    private @Nullable Refusal proposeAndAwait(List<MetadataRecord> records, @Nullable RequestReceipt receipt,
             @Nullable DeferredResponse<?> deferred, boolean ofSweep, SpeculativeState state) {
-        Refusal refusal = records.isEmpty() ? null : state.propose(records, ofSweep);
+        Refusal refusal = records.isEmpty() ? null : state.propose(records, receipt, ofSweep);
         if (deferred == null || refusal != null)
             return refusal;
         if (state.inFlightBatches() > 0)
@@ -425,7 +444,7 @@ public final class QuorumController implements QuorumListener {
             end = new DeferredResponse<>(outcome -> running.callback().accept(outcome.map(_ -> committed)),
                     committed, 0, true);
         }
-        Refusal refusal = proposeAndAwait(records, end, true, state);
+        Refusal refusal = proposeAndAwait(records, null, end, true, state);
         if (refusal != null) {
             sweeps.remove(sweep);
             refuse(sweep, refusal, running.callback());

@@ -1,5 +1,7 @@
 package io.tidemark.controller.active;
 
+import java.util.Optional;
+import io.tidemark.common.metadata.record.RequestReceipt;
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ReplayedBatch;
@@ -23,12 +25,14 @@ final class SpeculativeState {
         private final long sequence;
         private final int bytes;
         private final boolean ofSweep;
+        private final @Nullable RequestReceipt receipt;
         private final List<DeferredResponse<?>> waiting = new ArrayList<>(1);
 
-        InFlight(long sequence, int bytes, boolean ofSweep) {
+        InFlight(long sequence, int bytes, boolean ofSweep, @Nullable RequestReceipt receipt) {
             this.sequence = sequence;
             this.bytes = bytes;
             this.ofSweep = ofSweep;
+            this.receipt = receipt;
         }
     }
 
@@ -83,9 +87,8 @@ final class SpeculativeState {
      * @return why nothing was proposed; null if it was
      */
     @Nullable
-    Refusal propose(List<MetadataRecord> records, boolean ofSweep) {
-        MetadataBatch batch = MetadataBatch.newBuilder().setEpoch(term).setSequence(nextSequence)
-                .addAllRecords(records).build();
+    Refusal propose(List<MetadataRecord> records, @Nullable RequestReceipt receipt, boolean ofSweep) {
+        MetadataBatch batch = nextBatch(records, receipt);
         int size = batch.getSerializedSize();
         if (size > MetadataQuorum.MAX_ENTRY_BYTES)
             return new Refusal(Errors.POLICY_VIOLATION,
@@ -103,7 +106,7 @@ final class SpeculativeState {
             throw new IllegalStateException("batch " + nextSequence + " of epoch " + term
                     + " does not follow the image at " + image);
         image = replayed.after();
-        inFlight.add(new InFlight(nextSequence, size, ofSweep));
+        inFlight.add(new InFlight(nextSequence, size, ofSweep, receipt));
         nextSequence++;
         batchesSinceRebased++;
         bytes += size;
@@ -111,6 +114,26 @@ final class SpeculativeState {
         ByteString serialized = batch.toByteString();
         quorum.propose(term, serialized);
         return null;
+    }
+
+    /** The response in a receipt gives way to the records if an entry has no room for both. */
+    private MetadataBatch nextBatch(List<MetadataRecord> records, @Nullable RequestReceipt receipt) {
+        MetadataBatch.Builder batch = MetadataBatch.newBuilder().setEpoch(term).setSequence(nextSequence)
+                .setWritesReceipts(true).addAllRecords(records);
+        if (receipt == null)
+            return batch.build();
+        MetadataBatch complete = batch.setReceipt(receipt).build();
+        return complete.getSerializedSize() <= MetadataQuorum.MAX_ENTRY_BYTES ? complete
+                : batch.setReceipt(receipt.toBuilder().clearResponse()).build();
+    }
+
+    /** Returns the receipt of a request whose batch is in flight. */
+    Optional<RequestReceipt> receipt(long requestId) {
+        for (InFlight each : inFlight) {
+            if (each.receipt != null && each.receipt.getRequestId() == requestId)
+                return Optional.of(each.receipt);
+        }
+        return Optional.empty();
     }
 
     /** Holds a response until all batches that are in flight now are committed; there is at least one. */

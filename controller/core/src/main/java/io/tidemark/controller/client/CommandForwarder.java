@@ -1,5 +1,9 @@
 package io.tidemark.controller.client;
 
+import java.util.Comparator;
+import io.tidemark.controller.call.RepeatPolicy;
+import java.util.Set;
+import java.util.TreeSet;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.tidemark.common.port.Backoff;
@@ -20,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forwards requests of Kafka's protocol to the active controller. A request that was certainly not executed, because
  * it was not sent or because the controller said so, is sent again until its timeout. A request that may have been
- * executed is never sent again, except for a client's CreateTopics, whose earlier attempts a controller recognizes.
- * Confined to one shard.
+ * executed is sent again if its {@link RepeatPolicy} allows it. Confined to one shard.
  */
 final class CommandForwarder {
     /** The maximum number of commands without a response. */
@@ -39,11 +42,15 @@ final class CommandForwarder {
     /** The maximum pause after an overloaded controller, in milliseconds. */
     static final int MAX_RETRY_MS = 500;
 
-    /** How often a CreateTopics is sent whose outcome stays unknown. */
-    static final int MAX_ATTEMPTS = 8;
+    /** How often a request is sent whose outcome stays unknown. */
+    static final int MAX_ATTEMPTS = 128;
+
+    private static final String REPEAT_REFUSED = "the response was lost, and the active controller cannot reproduce it";
 
     private static final class Command {
         private ForwardRequest request;
+        private final long number;
+        private final RepeatPolicy policy;
         private final int bytes;
         private final long deadlineNanos;
         private final Consumer<Outcome<ByteString>> callback;
@@ -51,8 +58,10 @@ final class CommandForwarder {
         private String lastError = "no active controller was found";
         private @Nullable ControllerAndEpoch sentTo;
 
-        Command(ForwardRequest request, long deadlineNanos, Consumer<Outcome<ByteString>> callback) {
+        Command(long number, ForwardRequest request, long deadlineNanos, Consumer<Outcome<ByteString>> callback) {
             this.request = request;
+            this.number = number;
+            this.policy = RepeatPolicy.of(request);
             this.bytes = request.getSerializedSize();
             this.deadlineNanos = deadlineNanos;
             this.callback = callback;
@@ -70,12 +79,14 @@ final class CommandForwarder {
     private final ControllerChannel channel;
     private final Backoff backoff;
 
-    /** The queue, in the order of sending. */
-    private final LinkedHashSet<Command> waiting = new LinkedHashSet<>();
+    /** The queue, in the order of arrival. */
+    private final Set<Command> waiting = new TreeSet<>(Comparator.comparingLong(each -> each.number));
+    private final Set<Command> inFlight = new LinkedHashSet<>();
     private Shard.Timer pause = () -> {};
     private boolean pausing;
     private boolean closed;
-    private int inFlight;
+    private long nextNumber;
+    private long metadataEndOffset;
     private long bytes;
 
     CommandForwarder(Shard shard, Clock clock, Randomness randomness, ControllerChannel channel) {
@@ -96,13 +107,13 @@ final class CommandForwarder {
     void forward(ForwardRequest request, long timeoutMs, Consumer<Outcome<ByteString>> callback) {
         shard.requireOwner(this);
         long deadlineNanos = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        Command command = new Command(request, deadlineNanos, callback);
+        Command command = new Command(nextNumber++, request, deadlineNanos, callback);
         if (closed || waiting.size() >= MAX_WAITING || bytes + command.bytes > MAX_BYTES) {
             shard.execute(() -> callback.accept(closed ? new Outcome.NotDone<>("the node is stopping")
                     : new Outcome.NotDone<>("too many commands are waiting for the controllers")));
             return;
         }
-        if (isRepeatable(request))
+        if (command.policy != RepeatPolicy.NEVER)
             addAttempt(command);
         bytes += command.bytes;
         waiting.add(command);
@@ -110,9 +121,9 @@ final class CommandForwarder {
         sendWaiting();
     }
 
-    /** A broker that creates a topic for itself sends no client id, and asks again when it needs the topic. */
-    private static boolean isRepeatable(ForwardRequest request) {
-        return request.getApiKey() == ApiKeys.CREATE_TOPICS.id && request.hasClientId();
+    /** Called when the broker has applied the metadata below an offset. */
+    void onMetadata(long endOffset) {
+        metadataEndOffset = endOffset;
     }
 
     private void addAttempt(Command command) {
@@ -149,17 +160,30 @@ final class CommandForwarder {
         pause = shard.schedule(backoff.nextMs(), this::resume);
     }
 
+    /**
+     * Clients' changes wait while earlier ones are in flight to a former controller, whose repeats would otherwise
+     * overwrite them. The broker's own requests pass.
+     */
     private void sendWaiting() {
-        while (!pausing && !waiting.isEmpty() && inFlight < MAX_IN_FLIGHT && channel.active().isPresent())
-            send(waiting.removeFirst());
+        ControllerAndEpoch active = channel.active().orElse(null);
+        if (pausing || active == null || waiting.isEmpty())
+            return;
+        boolean awaitsRepeats = inFlight.stream()
+                .anyMatch(each -> each.policy.usesReceipts() && !active.equals(each.sentTo));
+        List<Command> ready = waiting.stream().filter(each -> !(awaitsRepeats && each.policy.usesReceipts()))
+                .limit(MAX_IN_FLIGHT - inFlight.size()).toList();
+        ready.forEach(each -> send(each, active));
     }
 
-    private void send(Command command) {
+    private void send(Command command, ControllerAndEpoch active) {
         command.timer.cancel();
-        command.sentTo = channel.active().orElse(null);
-        inFlight++;
-        channel.call(command.request, remainingMs(command), outcome -> {
-            inFlight--;
+        command.sentTo = active;
+        if (command.policy.usesReceipts() && !command.isRepeated())
+            command.request = command.request.toBuilder().setFirstAttemptOffset(metadataEndOffset).build();
+        waiting.remove(command);
+        inFlight.add(command);
+        channel.call(command.policy.encode(command.request), remainingMs(command), outcome -> {
+            inFlight.remove(command);
             onOutcome(command, outcome);
             sendWaiting();
         });
@@ -177,7 +201,7 @@ final class CommandForwarder {
             retry(command, notDone.reason());
             return;
         }
-        if (outcome instanceof Outcome.Unknown<Message> unknown && isRepeatable(command.request)
+        if (outcome instanceof Outcome.Unknown<Message> unknown && command.policy != RepeatPolicy.NEVER
                 && command.request.getAttemptsCount() < MAX_ATTEMPTS) {
             addAttempt(command);
             retry(command, unknown.reason());
@@ -201,7 +225,7 @@ final class CommandForwarder {
             complete(command, new Outcome.NotDone<>(lastError));
             return;
         }
-        waiting.addFirst(command);
+        waiting.add(command);
         command.timer = shard.schedule(remainingMs(command), () -> onTimeout(command));
         boolean anotherIsActive = channel.active().filter(each -> !each.equals(command.sentTo)).isPresent();
         if (anotherIsActive)
@@ -219,7 +243,7 @@ final class CommandForwarder {
         command.timer.cancel();
         bytes -= command.bytes;
         command.callback.accept(command.isRepeated() && outcome instanceof Outcome.NotDone<ByteString> last
-                ? new Outcome.Unknown<>(last.reason())
+                ? new Outcome.Unknown<>(last.isRetriable() ? last.reason() : REPEAT_REFUSED)
                 : outcome);
     }
 }

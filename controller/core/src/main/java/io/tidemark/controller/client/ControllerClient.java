@@ -146,6 +146,7 @@ public final class ControllerClient {
             voters.update(delta.after().quorum(), delta.after().epoch());
             channel.voters(voters.ids());
         }
+        forwarder.onMetadata(delta.after().endOffset());
         metadata.onDelta(delta);
         session.onImage(delta.after());
     }

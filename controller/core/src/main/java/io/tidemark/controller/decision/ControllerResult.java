@@ -1,5 +1,7 @@
 package io.tidemark.controller.decision;
 
+import org.jspecify.annotations.Nullable;
+import io.tidemark.common.metadata.record.RequestReceipt;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import java.util.List;
 
@@ -8,11 +10,16 @@ import java.util.List;
  *
  * @param records the records to commit as a whole before the response is sent; none for a query or a refusal
  * @param response the response to the request
+ * @param receipt is committed with the records; null if the request is never repeated
  * @param <R> the type of the response
  */
-public record ControllerResult<R>(List<MetadataRecord> records, R response) {
+public record ControllerResult<R>(List<MetadataRecord> records, R response, @Nullable RequestReceipt receipt) {
     public ControllerResult {
         records = List.copyOf(records);
+    }
+
+    public ControllerResult(List<MetadataRecord> records, R response) {
+        this(records, response, null);
     }
 
     /** Returns a result without records. */

@@ -1,5 +1,7 @@
 package io.tidemark.controller.service;
 
+import java.util.function.Function;
+import io.tidemark.controller.call.RepeatPolicy;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.port.Outcome;
@@ -54,8 +56,9 @@ public final class ForwardService {
      *
      * @param reply called on the shard, once, now or later
      */
-    public void onForward(CallerConnection connection, ForwardRequest request,
+    public void onForward(CallerConnection connection, ForwardRequest received,
             Consumer<ForwardResponse> reply) {
+        ForwardRequest request = RepeatPolicy.decode(received);
         if (request.getApiKey() == NodeStatusApi.KEY) {
             changeMirror(request, reply);
             return;
@@ -73,18 +76,21 @@ public final class ForwardService {
         }
         switch (handler) {
             case CommandRegistry.Handler.Queued(var decision) ->
-                submit(forwarded, decision,
+                submit(request, decision,
                         outcome -> reply.accept(decided(forwarded, outcome)));
             case CommandRegistry.Handler.Immediate(var endpoint) ->
                 serve(connection, forwarded, endpoint, reply);
         }
     }
 
-    private void submit(ForwardedRequest request, Decision<ApiMessage, ApiMessage> decision,
+    private void submit(ForwardRequest request, Decision<ApiMessage, ApiMessage> decision,
             Consumer<Outcome<ForwardResponse>> done) {
-        Forwarded command = new Forwarded(request, decision, quotas);
-        if (policies != null && policies.appliesTo(request.key()))
-            new PolicyCheckedCommand<>(command, new Forwarded(request.withoutQuota(), decision, quotas))
+        ForwardedRequest forwarded = ForwardedRequest.of(request);
+        Function<ForwardedRequest, ControllerCommand<ForwardResponse>> commands = each -> DeduplicatedCommand
+                .of(request, new Forwarded(each, decision, quotas), controller);
+        ControllerCommand<ForwardResponse> command = commands.apply(forwarded);
+        if (policies != null && policies.appliesTo(forwarded.key()))
+            new PolicyCheckedCommand<>(command, commands.apply(forwarded.withoutQuota()))
                     .submit(controller, policies, done);
         else
             controller.submit(command, done);
@@ -128,21 +134,23 @@ public final class ForwardService {
     }
 
     private void changeMirror(ForwardRequest request, Consumer<ForwardResponse> reply) {
-        ForwardedMirrorChange command = new ForwardedMirrorChange(request.getBody());
-        Consumer<Outcome<MirrorResponse>> done = outcome -> reply.accept(
-                completed(outcome.map(this::ofMirror),
-                        (error, why) -> ofMirror(ChangeMirror.refused(error, why))));
+        ControllerCommand<ForwardResponse> command = DeduplicatedCommand.of(request,
+                new ForwardedMirrorChange(request.getBody()), controller);
+        Consumer<Outcome<ForwardResponse>> done = outcome -> reply.accept(withEndOffset(completed(outcome,
+                (error, why) -> ForwardedMirrorChange.answered(ChangeMirror.refused(error, why)))));
         if (policies != null && policies.hasAny())
             new PolicyCheckedCommand<>(command, command).submit(controller, policies, done);
         else
             controller.submit(command, done);
     }
 
-    private ForwardResponse ofMirror(MirrorResponse response) {
-        MirrorResponse body = response.toBuilder().setMetadataEndOffset(controller.committed().endOffset())
-                .build();
-        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(body.toByteString())
-                .build();
+    /** Adds the committed offset to a {@link MirrorResponse}; Protobuf merges concatenated messages. */
+    private ForwardResponse withEndOffset(ForwardResponse response) {
+        if (response.getStatus() != CallStatus.ANSWERED)
+            return response;
+        MirrorResponse offset = MirrorResponse.newBuilder()
+                .setMetadataEndOffset(controller.committed().endOffset()).build();
+        return response.toBuilder().setBody(response.getBody().concat(offset.toByteString())).build();
     }
 
     private void serve(CallerConnection connection, ForwardedRequest forwarded,

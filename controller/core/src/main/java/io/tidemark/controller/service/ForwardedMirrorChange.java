@@ -1,5 +1,7 @@
 package io.tidemark.controller.service;
 
+import io.tidemark.controller.call.CallStatus;
+import io.tidemark.controller.call.ForwardResponse;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -16,9 +18,18 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * @param body a {@link MirrorRequest}
  */
-record ForwardedMirrorChange(ByteString body) implements ControllerCommand<MirrorResponse> {
+record ForwardedMirrorChange(ByteString body) implements ControllerCommand<ForwardResponse> {
     @Override
-    public ControllerResult<MirrorResponse> decide(ClusterImage image, DecisionContext context) {
+    public ControllerResult<ForwardResponse> decide(ClusterImage image, DecisionContext context) {
+        ControllerResult<MirrorResponse> result = change(image, context);
+        return new ControllerResult<>(result.records(), answered(result.response()));
+    }
+
+    static ForwardResponse answered(MirrorResponse response) {
+        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.toByteString()).build();
+    }
+
+    private ControllerResult<MirrorResponse> change(ClusterImage image, DecisionContext context) {
         try {
             MirrorRequest request = MirrorRequest.parseFrom(body);
             return ChangeMirror.decide(image, request.getName(), request.getChange(), context);
@@ -35,7 +46,7 @@ record ForwardedMirrorChange(ByteString body) implements ControllerCommand<Mirro
     }
 
     @Override
-    public int responseBytes(MirrorResponse response) {
+    public int responseBytes(ForwardResponse response) {
         return response.getSerializedSize();
     }
 

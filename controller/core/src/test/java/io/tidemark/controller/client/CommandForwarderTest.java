@@ -165,8 +165,8 @@ class CommandForwarderTest {
         world.lead(1);
         world.begin();
         respondWith(CallStatus.OUTCOME_UNKNOWN);
-        createTopicsForAClient(60_000);
-        world.runForMs(10_000);
+        createTopicsForAClient(600_000);
+        world.runForMs((long) CommandForwarder.MAX_ATTEMPTS * 2 * CommandForwarder.MAX_RETRY_MS);
 
         assertThat(outcomes).containsExactly(new Outcome.Unknown<>("for a test"));
         assertThat(executed).hasSize(CommandForwarder.MAX_ATTEMPTS);

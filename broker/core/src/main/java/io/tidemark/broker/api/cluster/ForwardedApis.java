@@ -41,8 +41,8 @@ import org.apache.kafka.common.resource.ResourceType;
  * request's own type.
  */
 final class ForwardedApis {
-    /** Timeout of a request without a timeout field. */
-    static final long DEFAULT_TIMEOUT_MS = 30_000;
+    /** Timeout of a request without a timeout field: as long as Java's client and librdkafka wait by default. */
+    static final long DEFAULT_TIMEOUT_MS = 60_000;
 
     /** Upper bound of all timeouts. */
     static final long MAX_TIMEOUT_MS = 600_000;

@@ -1,5 +1,10 @@
 package io.tidemark.broker.latency;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.port.Clock;
 import java.nio.file.Path;
@@ -13,11 +18,13 @@ final class DirectoryMeters {
     private static final double MS_PER_SECOND = 1e3;
 
     private final Path directory;
-    private final Map<OperationKind, OperationMeter> meters = new EnumMap<>(OperationKind.class);
+    private final boolean isMetadataLog;
+    private final Map<MeteredOperation, OperationMeter> meters = new EnumMap<>(MeteredOperation.class);
 
     DirectoryMeters(Path directory, boolean isMetadataLog, Clock clock) {
         this.directory = directory;
-        for (OperationKind each : OperationKind.values())
+        this.isMetadataLog = isMetadataLog;
+        for (MeteredOperation each : MeteredOperation.values())
             meters.put(each, new OperationMeter(clock, LatencyLimits.of(each, isMetadataLog)));
     }
 
@@ -25,8 +32,24 @@ final class DirectoryMeters {
         return path.startsWith(directory);
     }
 
-    OperationMeter of(OperationKind operation) {
+    OperationMeter of(MeteredOperation operation) {
         return Objects.requireNonNull(meters.get(operation));
+    }
+
+    /** Describes the operation that has hung longest, or else the slowest one. */
+    Optional<SlowDisk> report(int nodeId) {
+        List<SlowDisk.Builder> found = new ArrayList<>();
+        meters.forEach((operation, meter) -> {
+            meter.stalledMs().ifPresent(ms -> found.add(describe(operation, ms).setStalled(true)));
+            meter.slowMs().ifPresent(ms -> found.add(describe(operation, ms)));
+        });
+        return found.stream().map(each -> each.setNodeId(nodeId).build())
+                .max(Comparator.comparing(SlowDisk::getStalled).thenComparingLong(SlowDisk::getDurationMs));
+    }
+
+    private SlowDisk.Builder describe(MeteredOperation operation, long durationMs) {
+        return SlowDisk.newBuilder().setDirectory(directory.toString()).setMetadataLog(isMetadataLog)
+                .setOperation(SlowDisk.Operation.valueOf(operation.name())).setDurationMs(durationMs);
     }
 
     void addTo(MetricPage page) {

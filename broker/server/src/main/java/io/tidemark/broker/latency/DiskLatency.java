@@ -1,5 +1,6 @@
 package io.tidemark.broker.latency;
 
+import io.tidemark.common.status.SlowDisks;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
@@ -34,6 +35,12 @@ public final class DiskLatency implements MetricSource {
     /** Adds the metadata log, which is measured by itself even if it lies in a log directory. */
     public void addMetadataLog(Path directory) {
         directories.addFirst(new DirectoryMeters(directory, true, clock));
+    }
+
+    /** Returns the directories that are slow or stalled now. */
+    public SlowDisks report(int nodeId) {
+        return SlowDisks.newBuilder()
+                .addAllDisks(directories.stream().flatMap(each -> each.report(nodeId).stream()).toList()).build();
     }
 
     DirectoryMeters metersOf(Path path) {

@@ -12,7 +12,7 @@ record LatencyLimits(long slowMs, long stalledMs) {
     /** For operations on whole segments: a healthy volume of 125 MiB/s needs 8 s to flush 1 GiB. */
     static final LatencyLimits BULK = new LatencyLimits(2_000, 15_000);
 
-    static LatencyLimits of(OperationKind operation, boolean isMetadataLog) {
+    static LatencyLimits of(MeteredOperation operation, boolean isMetadataLog) {
         return switch (operation) {
             case READ, WRITE -> SMALL;
             case FSYNC, FILE -> isMetadataLog ? SMALL : BULK;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record MeteredDisk(Disk disk, DiskLatency latency) implements Disk {
     private DiskFile metered(Path file, OperationMeter.Call<DiskFile> open) throws IOException {
         DirectoryMeters meters = latency.metersOf(file);
-        return new MeteredFile(meters.of(OperationKind.FILE).call(open), meters);
+        return new MeteredFile(meters.of(MeteredOperation.FILE).call(open), meters);
     }
 
     @Override
@@ -55,7 +55,7 @@ record MeteredDisk(Disk disk, DiskLatency latency) implements Disk {
 
     @Override
     public void setModifiedMs(Path file, long timeMs) throws IOException {
-        latency.metersOf(file).of(OperationKind.FILE).run(() -> disk.setModifiedMs(file, timeMs));
+        latency.metersOf(file).of(MeteredOperation.FILE).run(() -> disk.setModifiedMs(file, timeMs));
     }
 
     @Override
@@ -70,7 +70,7 @@ record MeteredDisk(Disk disk, DiskLatency latency) implements Disk {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        latency.metersOf(directory).of(OperationKind.FILE).run(() -> disk.createDirectories(directory));
+        latency.metersOf(directory).of(MeteredOperation.FILE).run(() -> disk.createDirectories(directory));
     }
 
     @Override
@@ -80,22 +80,22 @@ record MeteredDisk(Disk disk, DiskLatency latency) implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        latency.metersOf(from).of(OperationKind.FILE).run(() -> disk.rename(from, to));
+        latency.metersOf(from).of(MeteredOperation.FILE).run(() -> disk.rename(from, to));
     }
 
     @Override
     public void renameIfAbsent(Path from, Path to) throws IOException {
-        latency.metersOf(from).of(OperationKind.FILE).run(() -> disk.renameIfAbsent(from, to));
+        latency.metersOf(from).of(MeteredOperation.FILE).run(() -> disk.renameIfAbsent(from, to));
     }
 
     @Override
     public void delete(Path path) throws IOException {
-        latency.metersOf(path).of(OperationKind.FILE).run(() -> disk.delete(path));
+        latency.metersOf(path).of(MeteredOperation.FILE).run(() -> disk.delete(path));
     }
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        latency.metersOf(directory).of(OperationKind.FSYNC).run(() -> disk.syncDirectory(directory));
+        latency.metersOf(directory).of(MeteredOperation.FSYNC).run(() -> disk.syncDirectory(directory));
     }
 
     @Override

@@ -22,17 +22,17 @@ record MeteredFile(DiskFile file, DirectoryMeters meters) implements DiskFile {
 
     @Override
     public void append(ByteBuffer[] buffers, int from, int count) throws IOException {
-        meters.of(OperationKind.WRITE).run(() -> file.append(buffers, from, count));
+        meters.of(MeteredOperation.WRITE).run(() -> file.append(buffers, from, count));
     }
 
     @Override
     public void append(ByteBuffer buffer) throws IOException {
-        meters.of(OperationKind.WRITE).run(() -> file.append(buffer));
+        meters.of(MeteredOperation.WRITE).run(() -> file.append(buffer));
     }
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
-        return meters.of(OperationKind.READ).call(() -> file.read(target, position));
+        return meters.of(MeteredOperation.READ).call(() -> file.read(target, position));
     }
 
     @Override
@@ -42,17 +42,17 @@ record MeteredFile(DiskFile file, DirectoryMeters meters) implements DiskFile {
 
     @Override
     public void overwrite(ByteBuffer source, long position) throws IOException {
-        meters.of(OperationKind.WRITE).run(() -> file.overwrite(source, position));
+        meters.of(MeteredOperation.WRITE).run(() -> file.overwrite(source, position));
     }
 
     @Override
     public void truncate(long size) throws IOException {
-        meters.of(OperationKind.FILE).run(() -> file.truncate(size));
+        meters.of(MeteredOperation.FILE).run(() -> file.truncate(size));
     }
 
     @Override
     public void force() throws IOException {
-        meters.of(OperationKind.FSYNC).run(() -> file.force());
+        meters.of(MeteredOperation.FSYNC).run(() -> file.force());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.latency.SlowDiskExchange;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.console.ConsoleService;
@@ -183,7 +184,7 @@ final class BrokerNode {
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
                         budgets, plugins, controllerStart),
-                new MirrorForwarding(shard(), started::forward, images), network, () -> isStopping);
+                new MirrorForwarding(shard(), started::forward, images), network, () -> isStopping, slowDisks());
         services = created;
         created.begin();
         shard().execute(() -> start(started, opened, io, created.replicas()));
@@ -195,6 +196,11 @@ final class BrokerNode {
         network.accept(router, router, router::unservedApiVersions);
         serveHttp(created);
         StaticConfigMismatch.warn(config, images.get());
+    }
+
+    private SlowDiskExchange slowDisks() {
+        return new SlowDiskExchange(shard(), calls, voters::ids, handshake::hello,
+                () -> environment.diskLatency().report(config.nodeId()));
     }
 
     private void serveHttp(BrokerServices running) throws IOException {

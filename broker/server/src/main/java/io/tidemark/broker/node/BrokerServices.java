@@ -59,7 +59,7 @@ final class BrokerServices {
      * @param isStopping whether the node is being stopped
      */
     BrokerServices(NodeContext context, MirrorController mirrors, ClientNetwork network,
-            BooleanSupplier isStopping) {
+            BooleanSupplier isStopping, BrokerService slowDisks) {
         this.context = context;
         replicas = new ReplicaService(context);
         authorization = Authorization.of(context.config(), context.plugins().authorizer(), context.images(),
@@ -69,7 +69,7 @@ final class BrokerServices {
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
         registry = new RegistryService(broker, context.environment().faults(), heapBytes);
-        List<BrokerService> features = features(broker, share, transactions, mirrors, network);
+        List<BrokerService> features = features(broker, share, transactions, mirrors, network, slowDisks);
         search = new SearchService(broker, registry.values(), context.environment().faults(), heapBytes);
         console = new ConsoleService(context.consoleLinks(), heapBytes);
         quotas = new QuotaService(context, network.addressQuotas());
@@ -91,14 +91,14 @@ final class BrokerServices {
 
     /** Returns the services that add to the node's status. */
     private List<BrokerService> features(BrokerContext broker, ShareService share,
-            TransactionService transactions, MirrorController mirrors, ClientNetwork network) {
+            TransactionService transactions, MirrorController mirrors, ClientNetwork network, BrokerService slowDisks) {
         return List.of(new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
                 registry, new HostedLogService(replicas.host(), context.images()),
                 new BackpressureService(replicas.host()),
                 new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),
                 new ClientsService(broker, network, context.environment().faults()),
-                memory(broker, heapBytes));
+                memory(broker, heapBytes), slowDisks);
     }
 
     private static BrokerService memory(BrokerContext broker, long heapBytes) {

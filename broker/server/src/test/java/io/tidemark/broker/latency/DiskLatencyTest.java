@@ -35,7 +35,7 @@ class DiskLatencyTest {
     }
 
     private OperationMeter fsyncs(Path directory) {
-        return latency.metersOf(directory).of(OperationKind.FSYNC);
+        return latency.metersOf(directory).of(MeteredOperation.FSYNC);
     }
 
     @Test
@@ -52,7 +52,7 @@ class DiskLatencyTest {
         }
 
         for (Path directory : List.of(DATA, METADATA))
-            assertThat(OperationKind.values())
+            assertThat(MeteredOperation.values())
                     .extracting(each -> latency.metersOf(directory).of(each).count())
                     .containsExactly(1L, 1L, 1L, 2L);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.service.BrokerService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.access.ClusterRight;
@@ -101,7 +102,7 @@ class EveryKeyAccessTest {
                         LinkSecurity.NONE, MemoryBudgets.unlimited(), BrokerPlugins.NONE, Optional::empty),
                 (_, _, _) -> {}, new ClientNetwork(config, shards, environment.clock(), security,
                         MemoryBudgets.unlimited().of(StateKind.CONNECTIONS)),
-                () -> false).router();
+                () -> false, new BrokerService() {}).router();
     }
 
     @AfterEach

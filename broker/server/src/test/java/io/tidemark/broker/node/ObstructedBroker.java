@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.service.BrokerService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -108,7 +109,7 @@ final class ObstructedBroker implements AutoCloseable {
                         new ForwardingToController(shards.shard(0), (_, _, done) -> done.accept(failure())),
                         tls, security.authentication(), LinkSecurity.NONE, budgets, BrokerPlugins.NONE,
                         Optional::empty),
-                (_, _, _) -> {}, network, () -> false);
+                (_, _, _) -> {}, network, () -> false, new BrokerService() {});
         router = services.router();
         network.accept(router, router, router::unservedApiVersions);
         // A file in the place of the first log makes the directory fail.

@@ -113,7 +113,7 @@ final class BrokerFindings {
         if (votes.isEmpty())
             return List.of();
         long left = led.voters().stream().filter(Member::isInContact).map(Member::id)
-                .filter(id -> !votes.contains(id)).count();
+                .filter(id -> !votes.contains(id) && !cluster.isStalledController(id)).count();
         return List.of("%s a controller, too: %d of %d are left, and %s.".formatted(
                 votes.size() == 1 ? "It is" : "Each is", left, led.voters().size(),
                 QuorumFindings.mayFail((int) left - led.majority())));

@@ -37,7 +37,8 @@ public final class ClusterDiagnosis {
 
     /** All findings about the cluster, the worst first. */
     public List<HealthFinding> findings() {
-        List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster.quorum(), brokers));
+        List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster, brokers));
+        findings.addAll(LatencyFindings.of(cluster, brokers));
         findings.addAll(new BrokerFindings(cluster, brokers).of(partitions));
         findings.addAll(DiskFindings.of(cluster));
         findings.addAll(MemoryFindings.of(cluster));
@@ -59,7 +60,7 @@ public final class ClusterDiagnosis {
     public List<HealthFinding> partitionFindings() {
         List<HealthFinding> findings = new ArrayList<>();
         if (cluster.isMetadataOld())
-            findings.addAll(QuorumFindings.of(cluster.quorum(), brokers));
+            findings.addAll(QuorumFindings.of(cluster, brokers));
         findings.addAll(partitionFindings(partitions));
         findings.addAll(DiskFindings.ofPartitions(cluster));
         findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
@@ -121,7 +122,7 @@ public final class ClusterDiagnosis {
 
     /** How many more controllers may fail before the majority is lost. */
     public int controllersThatMayFail(Led led) {
-        return Math.max(0, controllersInContact(led) - led.majority());
+        return Math.max(0, QuorumFindings.spare(cluster, led, brokers));
     }
 
     /** Counts the partitions that are not in sync by their condition, the worst first. */

@@ -1,5 +1,10 @@
 package io.tidemark.cli.health;
 
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import io.tidemark.common.status.SlowDisk;
 import io.tidemark.cli.cluster.BrokerPlacements;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +46,21 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
     public BrokerPlacements placements() {
         return BrokerPlacements
                 .of(nodes.stream().filter(each -> !each.isFenced()).map(ObservedNode::result).toList());
+    }
+
+    /** The worst report about each directory, ordered by node. */
+    Collection<SlowDisk> slowDisks() {
+        Set<SlowDisk> worst = new TreeSet<>(
+                Comparator.comparingInt(SlowDisk::getNodeId).thenComparing(SlowDisk::getDirectory));
+        nodes.stream().flatMap(each -> each.reported().getSlowDisksList().stream())
+                .sorted(Comparator.comparing(SlowDisk::getStalled).thenComparingLong(SlowDisk::getDurationMs).reversed())
+                .forEach(worst::add);
+        return worst;
+    }
+
+    /** Whether a controller's metadata log hangs. It may still answer, but cannot help to commit. */
+    boolean isStalledController(int id) {
+        return slowDisks().stream().anyMatch(each -> each.getNodeId() == id && each.getMetadataLog() && each.getStalled());
     }
 
     /** The brokers that get no new replicas. */

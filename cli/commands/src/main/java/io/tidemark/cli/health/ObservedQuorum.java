@@ -21,11 +21,6 @@ public sealed interface ObservedQuorum {
         public List<Member> inContact() {
             return voters.stream().filter(Member::isInContact).toList();
         }
-
-        /** How many more voters may fail before the majority is lost. */
-        public int spare() {
-            return Math.max(0, inContact().size() - majority());
-        }
     }
 
     /**

@@ -13,10 +13,10 @@ final class QuorumFindings {
 
     private QuorumFindings() {}
 
-    static List<HealthFinding> of(ObservedQuorum quorum, BrokerStates brokers) {
-        return switch (quorum) {
+    static List<HealthFinding> of(ObservedCluster cluster, BrokerStates brokers) {
+        return switch (cluster.quorum()) {
             case Lost lost -> List.of(noMajority(lost, brokers));
-            case Led led -> silentVoters(led, brokers);
+            case Led led -> silentVoters(cluster, led, brokers);
             case Unknown(String reason, boolean isTrouble) -> isTrouble
                     ? List.of(new HealthFinding("controllersUnknown", Severity.DEGRADED, Subject.CLUSTER,
                             null,
@@ -58,7 +58,7 @@ final class QuorumFindings {
                 : "Start " + needed + " of them again, preferably all.";
     }
 
-    private static List<HealthFinding> silentVoters(Led led, BrokerStates brokers) {
+    private static List<HealthFinding> silentVoters(ObservedCluster cluster, Led led, BrokerStates brokers) {
         // A finding about the broker on the same node covers a voter that is known to be down.
         List<Member> silent = led.voters().stream().filter(each -> !each.isInContact())
                 .filter(each -> !brokers.isDown(each.id())).toList();
@@ -70,8 +70,14 @@ final class QuorumFindings {
                 Wording.sentence(Wording.named("controller", ids)) + (ids.size() == 1 ? " has" : " have")
                         + " not answered the active controller" + Wording.lasting(silentMs) + ".",
                 "%d of %d controllers are in contact, and %s.".formatted(led.inContact().size(),
-                        led.voters().size(), mayFail(led.spare())),
+                        led.voters().size(), mayFail(spare(cluster, led, brokers))),
                 "Start " + Wording.named("controller", ids) + " again, or check its network."));
+    }
+
+    /** How many more voters may fail; negative if too few can commit. */
+    static int spare(ObservedCluster cluster, Led led, BrokerStates brokers) {
+        return (int) led.inContact().stream().map(Member::id)
+                .filter(id -> !brokers.isDown(id) && !cluster.isStalledController(id)).count() - led.majority();
     }
 
     /** How many more controllers may fail, as a clause. */

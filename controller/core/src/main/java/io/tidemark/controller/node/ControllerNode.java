@@ -1,5 +1,6 @@
 package io.tidemark.controller.node;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
@@ -98,9 +99,10 @@ public final class ControllerNode implements AutoCloseable {
      *
      * @param faults handles broken invariants
      * @param stop the request to stop, which also cancels a start in progress
+     * @param slowDisks returns the node's report for brokers, without blocking
      */
     public record Environment(BallastDisk disk, Clock clock, Randomness randomness, FaultHandler faults,
-            StopRequest stop) {}
+            StopRequest stop, Supplier<ByteString> slowDisks) {}
 
     private final ControllerPlugins plugins;
     private final ShardGroup loop;
@@ -149,7 +151,7 @@ public final class ControllerNode implements AutoCloseable {
         searchQuorum(config.bootstrapServers(), transport, addresses);
         watchDisk(config, env.disk());
         exchangeStores(config, transport.tls(), env.clock());
-        tools = serve(config, env.clock(), transport, exchange, pulls, balance);
+        tools = serve(config, env, transport, exchange, pulls, balance);
     }
 
     private void addMetrics(AutomaticBalance balance) {
@@ -233,9 +235,11 @@ public final class ControllerNode implements AutoCloseable {
                 () -> MissingLogErrors.of(config, disk, RaftSettings.directory(config)));
     }
 
-    private ToolGateway serve(NodeConfig config, Clock clock, RpcTransport transport,
+    private ToolGateway serve(NodeConfig config, Environment env, RpcTransport transport,
             AddressExchange exchange,
             MetadataPullService pulls, AutomaticBalance balance) {
+        Clock clock = env.clock();
+        SlowDiskReports disks = new SlowDiskReports(clock, env.slowDisks());
         BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), clock, config, active,
                 new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos);
         QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
@@ -244,7 +248,7 @@ public final class ControllerNode implements AutoCloseable {
         ForwardService forwards = new ForwardService(active, quorum.addTo(ServedCommands.of(lifecycle)),
                 plugins.policies());
         CallServer calls = new ControllerCallServer(
-                hello -> exchange.respond(hello, hellos.handle(hello, active.committed(), whoIsActive())),
+                hello -> disks.respond(hello, exchange.respond(hello, hellos.handle(hello, active.committed(), whoIsActive()))),
                 forwards, pulls, lifecycle);
         new RpcCallServer(shard(), calls).serveOn(port);
         ToolGateway gateway = new ToolGateway(shard(), port, calls, committed);

@@ -1,5 +1,6 @@
 package io.tidemark.controller.node;
 
+import com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.ConfigLoader;
@@ -131,7 +132,7 @@ final class ControllersInProcess {
             try {
                 return ControllerNode.start(config,
                         new ControllerNode.Environment(new BallastDisk(OsDisk.INSTANCE),
-                                SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, stop));
+                                SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, stop, ByteString::empty));
             } catch (Exception e) {
                 throw new CompletionException(e);
             }

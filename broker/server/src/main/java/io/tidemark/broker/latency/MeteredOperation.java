@@ -3,7 +3,7 @@ package io.tidemark.broker.latency;
 import java.util.Locale;
 
 /** The kinds of operations whose latency is measured. */
-enum OperationKind {
+enum MeteredOperation {
     READ,
     WRITE,
     FSYNC,

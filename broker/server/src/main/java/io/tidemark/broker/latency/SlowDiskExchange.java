@@ -1,0 +1,109 @@
+package io.tidemark.broker.latency;
+
+import java.util.ArrayList;
+import io.tidemark.broker.service.BrokerService;
+import java.util.function.Consumer;
+import io.tidemark.controller.call.ControllerCalls;
+import io.tidemark.broker.api.FanOut;
+import io.tidemark.controller.call.HelloRequest;
+import io.tidemark.controller.call.HelloResponse;
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.List;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.port.Outcome;
+import java.util.Set;
+import io.tidemark.common.port.Shard;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import com.google.protobuf.Message;
+import io.tidemark.common.status.SlowDisks;
+import io.tidemark.common.status.SlowDisk;
+/**
+ * Adds the slow disks of all nodes to the status. A broker tells the voters of its own while it has any, and asks them
+ * for the others when a status is requested, so a healthy cluster sends nothing by itself. It needs no active controller
+ * and no shard with partitions. Owned by the shard that applies the metadata.
+ */
+public final class SlowDiskExchange implements BrokerService {
+    static final int REPORT_INTERVAL_MS = 1_000;
+
+    /** How long a silent voter delays a status. */
+    private static final int TIMEOUT_MS = 500;
+
+    private final Shard shard;
+    private final ControllerCalls calls;
+    private final Supplier<Set<Integer>> voters;
+    private final Supplier<HelloRequest> hello;
+    private final Supplier<SlowDisks> own;
+
+    /** The requests that share the exchange under way; the limits of the connections bound their number. */
+    private final List<Consumer<List<SlowDisk>>> waiting = new ArrayList<>();
+    private volatile boolean closed;
+
+    public SlowDiskExchange(Shard shard, ControllerCalls calls, Supplier<Set<Integer>> voters,
+            Supplier<HelloRequest> hello, Supplier<SlowDisks> own) {
+        this.shard = shard;
+        this.calls = calls;
+        this.voters = voters;
+        this.hello = hello;
+        this.own = own;
+    }
+
+    @Override
+    public void begin() {
+        shard.schedule(REPORT_INTERVAL_MS, this::report);
+    }
+
+    private void report() {
+        if (closed)
+            return;
+        if (own.get().getDisksCount() > 0)
+            exchange(_ -> {});
+        shard.schedule(REPORT_INTERVAL_MS, this::report);
+    }
+
+    @Override
+    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        if (!request.getIncludeCluster()) {
+            done.run();
+            return;
+        }
+        shard.dispatch(() -> exchange(disks -> {
+            response.addAllSlowDisks(disks);
+            done.run();
+        }), done);
+    }
+
+    private void exchange(Consumer<List<SlowDisk>> done) {
+        waiting.add(done);
+        if (waiting.size() > 1)
+            return;
+        SlowDisks report = own.get();
+        HelloRequest request = hello.get().toBuilder().setSlowDisks(report.toByteString()).build();
+        FanOut.<Integer, List<SlowDisk>>run(voters.get(),
+                (voter, found) -> calls.call(voter, request, TIMEOUT_MS, outcome -> found.accept(disksOf(outcome))),
+                all -> complete(Stream.concat(report.getDisksList().stream(), all.stream().flatMap(List::stream))
+                        .distinct().toList()));
+    }
+
+    private void complete(List<SlowDisk> disks) {
+        List<Consumer<List<SlowDisk>>> all = List.copyOf(waiting);
+        waiting.clear();
+        all.forEach(each -> each.accept(disks));
+    }
+
+    private static List<SlowDisk> disksOf(Outcome<Message> outcome) {
+        if (!(outcome instanceof Outcome.Answered<Message>(HelloResponse response)))
+            return List.of();
+        try {
+            return SlowDisks.parseFrom(response.getSlowDisks()).getDisksList();
+        } catch (InvalidProtocolBufferException malformed) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,16 +1,16 @@
 package io.tidemark.broker.latency;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.SlowDisk;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The meters of a log directory, or of the metadata log. Safe on any thread. */
 final class DirectoryMeters {

@@ -1,10 +1,10 @@
 package io.tidemark.broker.latency;
 
-import io.tidemark.common.status.SlowDisks;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.status.SlowDisks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,7 +40,8 @@ public final class DiskLatency implements MetricSource {
     /** Returns the directories that are slow or stalled now. */
     public SlowDisks report(int nodeId) {
         return SlowDisks.newBuilder()
-                .addAllDisks(directories.stream().flatMap(each -> each.report(nodeId).stream()).toList()).build();
+                .addAllDisks(directories.stream().flatMap(each -> each.report(nodeId).stream()).toList())
+                .build();
     }
 
     DirectoryMeters metersOf(Path path) {

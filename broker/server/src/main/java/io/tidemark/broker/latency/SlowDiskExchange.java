@@ -1,24 +1,25 @@
 package io.tidemark.broker.latency;
 
-import java.util.ArrayList;
-import io.tidemark.broker.service.BrokerService;
-import java.util.function.Consumer;
-import io.tidemark.controller.call.ControllerCalls;
-import io.tidemark.broker.api.FanOut;
-import io.tidemark.controller.call.HelloRequest;
-import io.tidemark.controller.call.HelloResponse;
 import com.google.protobuf.InvalidProtocolBufferException;
-import java.util.List;
+import com.google.protobuf.Message;
+import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.port.Outcome;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
-import io.tidemark.common.port.Outcome;
-import java.util.Set;
-import io.tidemark.common.port.Shard;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import com.google.protobuf.Message;
-import io.tidemark.common.status.SlowDisks;
 import io.tidemark.common.status.SlowDisk;
+import io.tidemark.common.status.SlowDisks;
+import io.tidemark.controller.call.ControllerCalls;
+import io.tidemark.controller.call.HelloRequest;
+import io.tidemark.controller.call.HelloResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /**
  * Adds the slow disks of all nodes to the status. A broker tells the voters of its own while it has any, and asks them
  * for the others when a status is requested, so a healthy cluster sends nothing by itself. It needs no active controller
@@ -81,9 +82,11 @@ public final class SlowDiskExchange implements BrokerService {
         SlowDisks report = own.get();
         HelloRequest request = hello.get().toBuilder().setSlowDisks(report.toByteString()).build();
         FanOut.<Integer, List<SlowDisk>>run(voters.get(),
-                (voter, found) -> calls.call(voter, request, TIMEOUT_MS, outcome -> found.accept(disksOf(outcome))),
-                all -> complete(Stream.concat(report.getDisksList().stream(), all.stream().flatMap(List::stream))
-                        .distinct().toList()));
+                (voter, found) -> calls.call(voter, request, TIMEOUT_MS,
+                        outcome -> found.accept(disksOf(outcome))),
+                all -> complete(
+                        Stream.concat(report.getDisksList().stream(), all.stream().flatMap(List::stream))
+                                .distinct().toList()));
     }
 
     private void complete(List<SlowDisk> disks) {

@@ -1,6 +1,5 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.latency.SlowDiskExchange;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.console.ConsoleService;
@@ -8,6 +7,7 @@ import io.tidemark.broker.http.HttpEndpoint;
 import io.tidemark.broker.http.HttpEnvironment;
 import io.tidemark.broker.http.HttpLimits;
 import io.tidemark.broker.http.HttpListener;
+import io.tidemark.broker.latency.SlowDiskExchange;
 import io.tidemark.broker.metrics.NetworkMetrics;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.link.LinkSecurity;
@@ -184,7 +184,8 @@ final class BrokerNode {
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
                         budgets, plugins, controllerStart),
-                new MirrorForwarding(shard(), started::forward, images), network, () -> isStopping, slowDisks());
+                new MirrorForwarding(shard(), started::forward, images), network, () -> isStopping,
+                slowDisks());
         services = created;
         created.begin();
         shard().execute(() -> start(started, opened, io, created.replicas()));

@@ -91,7 +91,8 @@ final class BrokerServices {
 
     /** Returns the services that add to the node's status. */
     private List<BrokerService> features(BrokerContext broker, ShareService share,
-            TransactionService transactions, MirrorController mirrors, ClientNetwork network, BrokerService slowDisks) {
+            TransactionService transactions, MirrorController mirrors, ClientNetwork network,
+            BrokerService slowDisks) {
         return List.of(new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
                 registry, new HostedLogService(replicas.host(), context.images()),

@@ -106,7 +106,8 @@ public final class Node {
         try {
             return ControllerNode.start(config,
                     new ControllerNode.Environment(environment.disk(), environment.clock(),
-                            environment.randomness(), environment.faults(), environment.stop(), () -> environment.diskLatency().report(config.nodeId()).toByteString()));
+                            environment.randomness(), environment.faults(), environment.stop(),
+                            () -> environment.diskLatency().report(config.nodeId()).toByteString()));
         } catch (IOException | RaftRefused | IdentityRefused e) {
             throw new NodeStartException("Failed to start the controller: " + IoReason.of(e), e);
         }

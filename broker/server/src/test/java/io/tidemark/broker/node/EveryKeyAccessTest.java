@@ -1,6 +1,5 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.service.BrokerService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.access.ClusterRight;
@@ -16,6 +15,7 @@ import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;

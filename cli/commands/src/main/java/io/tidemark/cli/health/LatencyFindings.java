@@ -1,28 +1,34 @@
 package io.tidemark.cli.health;
 
-import io.tidemark.cli.show.ConsoleText;
-import java.util.List;
 import io.tidemark.cli.health.ObservedQuorum.Led;
+import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.status.SlowDisk;
+import java.util.List;
 
 /** Judges disks that hang or are slow, of brokers and of controllers. */
 final class LatencyFindings {
     private LatencyFindings() {}
 
     static List<HealthFinding> of(ObservedCluster cluster, BrokerStates brokers) {
-        boolean hasMajority = !(cluster.quorum() instanceof Led led) || QuorumFindings.spare(cluster, led, brokers) >= 0;
-        return cluster.slowDisks().stream().map(each -> (each.getStalled() ? stalled(each, hasMajority) : slow(each))
-                .about(each.getMetadataLog() ? List.of() : List.of(each.getNodeId()))).toList();
+        boolean hasMajority = !(cluster.quorum() instanceof Led led)
+                || QuorumFindings.spare(cluster, led, brokers) >= 0;
+        return cluster.slowDisks().stream()
+                .map(each -> (each.getStalled() ? stalled(each, hasMajority) : slow(each))
+                        .about(each.getMetadataLog() ? List.of() : List.of(each.getNodeId())))
+                .toList();
     }
 
     private static HealthFinding stalled(SlowDisk disk, boolean hasMajority) {
-        String ofController = hasMajority ? "It cannot store metadata, so it does not count towards the majority."
+        String ofController = hasMajority
+                ? "It cannot store metadata, so it does not count towards the majority."
                 : "Too few controllers can store metadata: no leader can be replaced and nothing can be changed.";
         return new HealthFinding("diskStalled",
-                disk.getMetadataLog() && !hasMajority ? Severity.OUTAGE : Severity.DEGRADED, subject(disk), disk.getDurationMs(),
+                disk.getMetadataLog() && !hasMajority ? Severity.OUTAGE : Severity.DEGRADED, subject(disk),
+                disk.getDurationMs(),
                 "%s does not respond: one %s has been pending for %s.".formatted(name(disk), operation(disk),
                         Wording.duration(disk.getDurationMs())),
-                disk.getMetadataLog() ? ofController : "Its replicas there wait, and the broker may stop answering.",
+                disk.getMetadataLog() ? ofController
+                        : "Its replicas there wait, and the broker may stop answering.",
                 "Check the volume and the kernel's log. The node recovers by itself when the disk responds.");
     }
 

@@ -74,8 +74,10 @@ public record NodeSafety(ObservedCluster cluster, long committedOffset, Set<Inte
     private Optional<String> ofQuorum(Led quorum, int id, boolean acceptsDowntime) {
         List<Integer> others = quorum.voters().stream().map(Member::id).filter(each -> each != id).toList();
         Set<Integer> serving = serving();
-        List<Integer> absent = others.stream().filter(each -> !currentVoters.contains(each) || cluster.isStalledController(each)
-                || (broker(each).isPresent() && !serving.contains(each))).toList();
+        List<Integer> absent = others.stream()
+                .filter(each -> !currentVoters.contains(each) || cluster.isStalledController(each)
+                        || (broker(each).isPresent() && !serving.contains(each)))
+                .toList();
         if (others.size() - absent.size() >= quorum.majority())
             return Optional.empty();
         if (!absent.isEmpty())

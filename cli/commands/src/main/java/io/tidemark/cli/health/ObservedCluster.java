@@ -1,14 +1,14 @@
 package io.tidemark.cli.health;
 
+import io.tidemark.cli.cluster.BrokerPlacements;
+import io.tidemark.common.status.SlowDisk;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Set;
-import java.util.TreeSet;
-import io.tidemark.common.status.SlowDisk;
-import io.tidemark.cli.cluster.BrokerPlacements;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,14 +53,16 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
         Set<SlowDisk> worst = new TreeSet<>(
                 Comparator.comparingInt(SlowDisk::getNodeId).thenComparing(SlowDisk::getDirectory));
         nodes.stream().flatMap(each -> each.reported().getSlowDisksList().stream())
-                .sorted(Comparator.comparing(SlowDisk::getStalled).thenComparingLong(SlowDisk::getDurationMs).reversed())
+                .sorted(Comparator.comparing(SlowDisk::getStalled).thenComparingLong(SlowDisk::getDurationMs)
+                        .reversed())
                 .forEach(worst::add);
         return worst;
     }
 
     /** Whether a controller's metadata log hangs. It may still answer, but cannot help to commit. */
     boolean isStalledController(int id) {
-        return slowDisks().stream().anyMatch(each -> each.getNodeId() == id && each.getMetadataLog() && each.getStalled());
+        return slowDisks().stream()
+                .anyMatch(each -> each.getNodeId() == id && each.getMetadataLog() && each.getStalled());
     }
 
     /** The brokers that get no new replicas. */

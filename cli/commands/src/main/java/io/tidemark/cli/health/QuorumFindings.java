@@ -77,7 +77,8 @@ final class QuorumFindings {
     /** How many more voters may fail; negative if too few can commit. */
     static int spare(ObservedCluster cluster, Led led, BrokerStates brokers) {
         return (int) led.inContact().stream().map(Member::id)
-                .filter(id -> !brokers.isDown(id) && !cluster.isStalledController(id)).count() - led.majority();
+                .filter(id -> !brokers.isDown(id) && !cluster.isStalledController(id)).count()
+                - led.majority();
     }
 
     /** How many more controllers may fail, as a clause. */

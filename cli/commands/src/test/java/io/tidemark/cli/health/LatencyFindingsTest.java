@@ -1,10 +1,10 @@
 package io.tidemark.cli.health;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.health.ObservedQuorum.Led;
 import io.tidemark.common.status.SlowDisk;
+import org.junit.jupiter.api.Test;
 
 class LatencyFindingsTest {
     private final ClusterFixture cluster = new ClusterFixture();

@@ -1,9 +1,9 @@
 package io.tidemark.controller.active;
 
-import java.util.LinkedHashMap;
 import io.tidemark.common.metadata.record.MetadataBatch;
-import java.util.Optional;
 import io.tidemark.common.metadata.record.RequestReceipt;
+import java.util.LinkedHashMap;
+import java.util.Optional;
 
 /**
  * The latest receipts in the committed log, and the offset from which none is missing. Standbys keep them too, for the

@@ -1,13 +1,12 @@
 package io.tidemark.controller.active;
 
-import java.util.Optional;
-import io.tidemark.common.metadata.record.RequestReceipt;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.QuorumImage;
 import io.tidemark.common.metadata.record.EpochBarrier;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.RequestReceipt;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Outcome;
@@ -26,6 +25,7 @@ import io.tidemark.controller.decision.ReportedLogEnds;
 import io.tidemark.controller.decision.Sweep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -124,7 +124,8 @@ public final class QuorumController implements QuorumListener {
     public Optional<RequestReceipt> receipt(long requestId) {
         shard.requireOwner(this);
         return receipts.find(requestId).or(
-                () -> Optional.ofNullable(role.speculativeState()).flatMap(state -> state.receipt(requestId)));
+                () -> Optional.ofNullable(role.speculativeState())
+                        .flatMap(state -> state.receipt(requestId)));
     }
 
     /** Returns whether each request that was carried out at this offset or later has its {@link #receipt}. */
@@ -400,7 +401,8 @@ public final class QuorumController implements QuorumListener {
         R response = controllerResult.response();
         DeferredResponse<R> deferred = new DeferredResponse<>(submitted.callback(), response,
                 command.responseBytes(response), !controllerResult.records().isEmpty());
-        Refusal refusal = proposeAndAwait(controllerResult.records(), controllerResult.receipt(), deferred, false, state);
+        Refusal refusal = proposeAndAwait(controllerResult.records(), controllerResult.receipt(), deferred,
+                false, state);
         if (refusal != null)
             refuse(command, refusal, submitted.callback());
     }

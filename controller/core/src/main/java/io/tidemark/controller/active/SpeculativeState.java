@@ -1,16 +1,16 @@
 package io.tidemark.controller.active;
 
-import java.util.Optional;
-import io.tidemark.common.metadata.record.RequestReceipt;
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ReplayedBatch;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.RequestReceipt;
 import io.tidemark.controller.decision.Refusal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 

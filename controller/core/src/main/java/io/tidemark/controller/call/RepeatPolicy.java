@@ -1,8 +1,8 @@
 package io.tidemark.controller.call;
 
-import org.apache.kafka.common.protocol.ApiKeys;
-import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.common.status.NodeStatusApi;
+import org.apache.kafka.common.protocol.ApiKeys;
+
 /** Whether and why a forwarded request may be sent again although it may have been carried out. */
 public enum RepeatPolicy {
     /** The sender gets the unknown outcome. */
@@ -36,7 +36,8 @@ public enum RepeatPolicy {
             case DELETE_TOPICS, CREATE_PARTITIONS, ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS, CREATE_ACLS,
                     DELETE_ACLS, ALTER_CLIENT_QUOTAS, ALTER_USER_SCRAM_CREDENTIALS, ELECT_LEADERS,
                     ALTER_PARTITION_REASSIGNMENTS, UPDATE_FEATURES, CREATE_DELEGATION_TOKEN,
-                    RENEW_DELEGATION_TOKEN, EXPIRE_DELEGATION_TOKEN -> BY_RECEIPT;
+                    RENEW_DELEGATION_TOKEN, EXPIRE_DELEGATION_TOKEN ->
+                BY_RECEIPT;
             default -> NEVER;
         };
     }

@@ -1,9 +1,5 @@
 package io.tidemark.controller.client;
 
-import java.util.Comparator;
-import io.tidemark.controller.call.RepeatPolicy;
-import java.util.Set;
-import java.util.TreeSet;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.tidemark.common.port.Backoff;
@@ -13,12 +9,15 @@ import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.ForwardResponse;
+import io.tidemark.controller.call.RepeatPolicy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +57,8 @@ final class CommandForwarder {
         private String lastError = "no active controller was found";
         private @Nullable ControllerAndEpoch sentTo;
 
-        Command(long number, ForwardRequest request, long deadlineNanos, Consumer<Outcome<ByteString>> callback) {
+        Command(long number, ForwardRequest request, long deadlineNanos,
+                Consumer<Outcome<ByteString>> callback) {
             this.request = request;
             this.number = number;
             this.policy = RepeatPolicy.of(request);

@@ -1,9 +1,9 @@
 package io.tidemark.controller.decision;
 
-import org.jspecify.annotations.Nullable;
-import io.tidemark.common.metadata.record.RequestReceipt;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.RequestReceipt;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a decision.
@@ -13,7 +13,8 @@ import java.util.List;
  * @param receipt is committed with the records; null if the request is never repeated
  * @param <R> the type of the response
  */
-public record ControllerResult<R>(List<MetadataRecord> records, R response, @Nullable RequestReceipt receipt) {
+public record ControllerResult<R>(List<MetadataRecord> records, R response,
+        @Nullable RequestReceipt receipt) {
     public ControllerResult {
         records = List.copyOf(records);
     }

@@ -248,7 +248,8 @@ public final class ControllerNode implements AutoCloseable {
         ForwardService forwards = new ForwardService(active, quorum.addTo(ServedCommands.of(lifecycle)),
                 plugins.policies());
         CallServer calls = new ControllerCallServer(
-                hello -> disks.respond(hello, exchange.respond(hello, hellos.handle(hello, active.committed(), whoIsActive()))),
+                hello -> disks.respond(hello,
+                        exchange.respond(hello, hellos.handle(hello, active.committed(), whoIsActive()))),
                 forwards, pulls, lifecycle);
         new RpcCallServer(shard(), calls).serveOn(port);
         ToolGateway gateway = new ToolGateway(shard(), port, calls, committed);

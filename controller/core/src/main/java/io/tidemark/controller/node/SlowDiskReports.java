@@ -1,13 +1,14 @@
 package io.tidemark.controller.node;
 
 import com.google.protobuf.ByteString;
-import io.tidemark.controller.call.CallStatus;
 import io.tidemark.common.port.Clock;
+import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+
 /**
  * Relays the nodes' reports of slow disks in hellos, since tools reach neither a controller nor a broker whose shards
  * are stuck. Reports are joined without being parsed: Protobuf merges concatenated messages. Confined to the
@@ -41,6 +42,8 @@ final class SlowDiskReports {
         if (!disks.isEmpty() && disks.size() <= MAX_REPORT_BYTES && byBroker.size() < MAX_BROKERS)
             byBroker.put(hello.getNodeId(), new Report(disks, nowMs));
         return response.toBuilder()
-                .setSlowDisks(byBroker.values().stream().map(Report::disks).reduce(own.get(), ByteString::concat)).build();
+                .setSlowDisks(
+                        byBroker.values().stream().map(Report::disks).reduce(own.get(), ByteString::concat))
+                .build();
     }
 }

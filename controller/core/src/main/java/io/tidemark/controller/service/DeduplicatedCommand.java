@@ -1,20 +1,20 @@
 package io.tidemark.controller.service;
 
 import com.google.protobuf.ByteString;
-import io.tidemark.controller.call.CallStatus;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.controller.active.ControllerCommand;
-import io.tidemark.controller.decision.ControllerResult;
-import io.tidemark.controller.decision.DecisionContext;
-import io.tidemark.controller.call.ForwardRequest;
-import io.tidemark.controller.call.ForwardResponse;
-import java.util.List;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.NoOp;
-import java.util.Optional;
-import io.tidemark.controller.active.QuorumController;
-import io.tidemark.controller.call.RepeatPolicy;
 import io.tidemark.common.metadata.record.RequestReceipt;
+import io.tidemark.controller.active.ControllerCommand;
+import io.tidemark.controller.active.QuorumController;
+import io.tidemark.controller.call.CallStatus;
+import io.tidemark.controller.call.ForwardRequest;
+import io.tidemark.controller.call.ForwardResponse;
+import io.tidemark.controller.call.RepeatPolicy;
+import io.tidemark.controller.decision.ControllerResult;
+import io.tidemark.controller.decision.DecisionContext;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Decides a request at most once, however often a broker sends it. The first decision commits a receipt with its
@@ -43,7 +43,8 @@ record DeduplicatedCommand(ForwardRequest request, ControllerCommand<ForwardResp
                 .flatMap(found -> ResponseSecrets.restore(request, found.getResponse(), context.config()));
         if (response.isPresent())
             return ControllerResult.withoutRecords(
-                    ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.get()).build());
+                    ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.get())
+                            .build());
         boolean mayBeApplied = receipt.isPresent()
                 || (isRepeat() && !controller.hasAllReceiptsFrom(request.getFirstAttemptOffset()));
         if (mayBeApplied && RepeatPolicy.of(request) == RepeatPolicy.BY_RECEIPT)

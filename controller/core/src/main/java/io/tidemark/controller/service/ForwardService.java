@@ -1,7 +1,5 @@
 package io.tidemark.controller.service;
 
-import java.util.function.Function;
-import io.tidemark.controller.call.RepeatPolicy;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.port.Outcome;
@@ -16,12 +14,14 @@ import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.ForwardResponse;
+import io.tidemark.controller.call.RepeatPolicy;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.mirror.ChangeMirror;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;

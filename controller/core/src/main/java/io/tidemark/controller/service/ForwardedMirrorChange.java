@@ -1,13 +1,13 @@
 package io.tidemark.controller.service;
 
-import io.tidemark.controller.call.CallStatus;
-import io.tidemark.controller.call.ForwardResponse;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.controller.active.ControllerCommand;
+import io.tidemark.controller.call.CallStatus;
+import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.mirror.ChangeMirror;
@@ -26,7 +26,8 @@ record ForwardedMirrorChange(ByteString body) implements ControllerCommand<Forwa
     }
 
     static ForwardResponse answered(MirrorResponse response) {
-        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.toByteString()).build();
+        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.toByteString())
+                .build();
     }
 
     private ControllerResult<MirrorResponse> change(ClusterImage image, DecisionContext context) {

@@ -1,16 +1,17 @@
 package io.tidemark.controller.service;
 
+import com.google.protobuf.ByteString;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.sasl.TokenSecret;
+import io.tidemark.common.wire.BodyCodec;
+import io.tidemark.common.wire.WireLimits;
+import io.tidemark.controller.call.ForwardRequest;
+import java.util.Optional;
+import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import io.tidemark.common.wire.BodyCodec;
-import com.google.protobuf.ByteString;
-import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import io.tidemark.controller.call.ForwardRequest;
-import io.tidemark.common.config.NodeConfig;
-import java.util.Optional;
-import io.tidemark.common.sasl.TokenSecret;
-import io.tidemark.common.wire.WireLimits;
+
 /**
  * Keeps the only secret in a response, the HMAC of a new delegation token, out of the receipts in the metadata log. It
  * follows from the token's id and the controllers' key. Stateless.
@@ -29,7 +30,8 @@ final class ResponseSecrets {
     static Optional<ByteString> restore(ForwardRequest request, ByteString response, NodeConfig config) {
         CreateDelegationTokenResponseData token = newToken(request, response).orElse(null);
         return token == null ? Optional.of(response)
-                : TokenSecret.of(config).map(key -> serialize(request, token.setHmac(key.hmac(token.tokenId()))));
+                : TokenSecret.of(config)
+                        .map(key -> serialize(request, token.setHmac(key.hmac(token.tokenId()))));
     }
 
     private static Optional<CreateDelegationTokenResponseData> newToken(ForwardRequest request,

@@ -1,18 +1,20 @@
 package io.tidemark.controller.active;
 
-import com.google.protobuf.ByteString;
-import io.tidemark.common.metadata.record.MetadataBatch;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.RequestReceipt;
+import org.junit.jupiter.api.Test;
 
 class CommittedReceiptsTest {
     private final CommittedReceipts receipts = new CommittedReceipts();
 
     private void apply(long offset, int responseBytes) {
-        receipts.onApplied(offset, MetadataBatch.newBuilder().setWritesReceipts(true).setReceipt(RequestReceipt
-                .newBuilder().setRequestId(offset).setResponse(ByteString.copyFrom(new byte[responseBytes]))).build());
+        receipts.onApplied(offset,
+                MetadataBatch.newBuilder().setWritesReceipts(true).setReceipt(RequestReceipt
+                        .newBuilder().setRequestId(offset)
+                        .setResponse(ByteString.copyFrom(new byte[responseBytes]))).build());
     }
 
     private void assertOnlyTheFirstIsDroppedBy(long offset) {

@@ -153,6 +153,23 @@ class CommandForwarderTest {
     }
 
     @Test
+    void onlyTheBrokersOwnCommandsOvertakeAChangeThatAFormerControllerHolds() {
+        world.calls.maxDelayMs = 0;
+        world.lead(1);
+        world.begin();
+        world.controller(1).forwards = (_, _) -> {};
+        createTopicsForAClient(10_000);
+        world.runForMs(50);
+        world.lead(2);
+        world.runForMs(100);
+        createTopicsForAClient(10_000);
+        forward(10_000);
+        world.runForMs(1_000);
+
+        assertThat(executed).extracting(ForwardRequest::getAttemptsCount).containsExactly(0, 2, 1);
+    }
+
+    @Test
     void aCreationThatCannotBeRepeatedInTimeStaysUnknown() {
         loseTheResponseToACreationWithItsController(1_000);
         world.runForMs(1_000);

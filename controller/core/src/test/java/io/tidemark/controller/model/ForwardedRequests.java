@@ -22,18 +22,20 @@ final class ForwardedRequests {
     static <R extends ApiMessage> void send(ModelBroker.Incarnation broker, ApiKeys key, ApiMessage request,
             Class<R> type, BiConsumer<@Nullable R, CommandOutcomes.CommandResult> callback) {
         KafkaCall call = new KafkaCall(key, key.latestVersion());
-        broker.client.forward(call.request(request), TIMEOUT_MS, outcome -> {
-            switch (outcome) {
-                case Outcome.Answered<ByteString>(ByteString body) ->
-                    callback.accept(call.response(body, type), CommandOutcomes.CommandResult.DONE);
-                case Outcome.Unknown<ByteString> _ ->
-                    callback.accept(null, CommandOutcomes.CommandResult.UNKNOWN);
-                case Outcome.NotDone<ByteString> notDone -> {
-                    if (!notDone.isRetriable())
-                        throw new AssertionError(key + " was refused: " + notDone.reason());
-                    callback.accept(null, CommandOutcomes.CommandResult.FAILED);
-                }
-            }
-        });
+        // With a client id, administrative requests are repeated.
+        broker.client.forward(call.request(request).toBuilder().setClientId("").build(), TIMEOUT_MS,
+                outcome -> {
+                    switch (outcome) {
+                        case Outcome.Answered<ByteString>(ByteString body) ->
+                            callback.accept(call.response(body, type), CommandOutcomes.CommandResult.DONE);
+                        case Outcome.Unknown<ByteString> _ ->
+                            callback.accept(null, CommandOutcomes.CommandResult.UNKNOWN);
+                        case Outcome.NotDone<ByteString> notDone -> {
+                            if (!notDone.isRetriable())
+                                throw new AssertionError(key + " was refused: " + notDone.reason());
+                            callback.accept(null, CommandOutcomes.CommandResult.FAILED);
+                        }
+                    }
+                });
     }
 }

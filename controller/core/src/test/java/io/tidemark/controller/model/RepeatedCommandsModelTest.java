@@ -1,39 +1,39 @@
 package io.tidemark.controller.model;
 
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
+import io.tidemark.common.port.Outcome;
 import io.tidemark.controller.active.ControllerLimits;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import org.apache.kafka.common.message.CreateAclsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.DeleteAclsRequestData;
-import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
-import org.apache.kafka.common.message.DeleteTopicsRequestData;
-import org.junit.jupiter.api.extension.ExtendWith;
 import io.tidemark.controller.call.ForwardRequest;
-import java.util.HashSet;
 import io.tidemark.controller.client.KafkaCall;
+import io.tidemark.controller.sim.QuorumFaults;
+import io.tidemark.sim.QuietLogging;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.tidemark.common.port.Outcome;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.tidemark.sim.QuietLogging;
-import io.tidemark.controller.sim.QuorumFaults;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData.DeleteAclsFilter;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The active controller fails while it has commands whose second execution would have another response. */
 @ExtendWith(QuietLogging.class)
@@ -57,12 +57,15 @@ final class RepeatedCommandsModelTest {
         }
 
         void send(int brokerIndex, ApiMessage... requests) {
-            ModelBroker.Incarnation broker = Objects.requireNonNull(cluster.brokers().get(brokerIndex).incarnation());
+            ModelBroker.Incarnation broker = Objects
+                    .requireNonNull(cluster.brokers().get(brokerIndex).incarnation());
             for (ApiMessage each : requests) {
                 int number = sent++;
-                ForwardRequest request = new KafkaCall(ApiKeys.forId(each.apiKey()), each.highestSupportedVersion())
+                ForwardRequest request = new KafkaCall(ApiKeys.forId(each.apiKey()),
+                        each.highestSupportedVersion())
                         .request(each).toBuilder().setClientId("admin").setPrincipal("User:admin").build();
-                broker.shard.run(() -> broker.client.forward(request, TIMEOUT_MS, outcome -> outcomes.put(number, outcome)));
+                broker.shard.run(() -> broker.client.forward(request, TIMEOUT_MS,
+                        outcome -> outcomes.put(number, outcome)));
             }
         }
 
@@ -120,7 +123,8 @@ final class RepeatedCommandsModelTest {
 
     private static ApiMessage createTopic() {
         CreateTopicsRequestData request = new CreateTopicsRequestData();
-        request.topics().add(new CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) 1));
+        request.topics().add(
+                new CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) 1));
         return request;
     }
 
@@ -136,13 +140,16 @@ final class RepeatedCommandsModelTest {
 
     private static ApiMessage createAcl() {
         return new CreateAclsRequestData().setCreations(List.of(new AclCreation()
-                .setResourceType(ResourceType.TOPIC.code()).setResourceName("orders").setPrincipal("User:app").setHost("*")
+                .setResourceType(ResourceType.TOPIC.code()).setResourceName("orders").setPrincipal("User:app")
+                .setHost("*")
                 .setOperation(AclOperation.READ.code()).setPermissionType(AclPermissionType.ALLOW.code())));
     }
 
     private static ApiMessage deleteAcls() {
         return new DeleteAclsRequestData().setFilters(List.of(new DeleteAclsFilter()
-                .setResourceTypeFilter(ResourceType.TOPIC.code()).setResourceNameFilter("orders").setPrincipalFilter(null)
-                .setHostFilter(null).setOperation(AclOperation.ANY.code()).setPermissionType(AclPermissionType.ANY.code())));
+                .setResourceTypeFilter(ResourceType.TOPIC.code()).setResourceNameFilter("orders")
+                .setPrincipalFilter(null)
+                .setHostFilter(null).setOperation(AclOperation.ANY.code())
+                .setPermissionType(AclPermissionType.ANY.code())));
     }
 }

@@ -1,8 +1,8 @@
 package io.tidemark.controller.node;
 
-import com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
@@ -132,7 +132,8 @@ final class ControllersInProcess {
             try {
                 return ControllerNode.start(config,
                         new ControllerNode.Environment(new BallastDisk(OsDisk.INSTANCE),
-                                SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, stop, ByteString::empty));
+                                SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, stop,
+                                ByteString::empty));
             } catch (Exception e) {
                 throw new CompletionException(e);
             }

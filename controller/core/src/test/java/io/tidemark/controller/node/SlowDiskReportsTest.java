@@ -1,20 +1,25 @@
 package io.tidemark.controller.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.sim.SimulatedClock;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class SlowDiskReportsTest {
     private final SimulatedClock clock = new SimulatedClock();
     private final SlowDiskReports reports = new SlowDiskReports(clock, () -> ByteString.copyFromUtf8("c"));
 
     private String exchange(int broker, String report) {
-        return reports.respond(HelloRequest.newBuilder().setNodeId(broker).setSlowDisks(ByteString.copyFromUtf8(report)).build(),
-                HelloResponse.newBuilder().setStatus(CallStatus.ANSWERED).build()).getSlowDisks().toStringUtf8();
+        return reports
+                .respond(
+                        HelloRequest.newBuilder().setNodeId(broker)
+                                .setSlowDisks(ByteString.copyFromUtf8(report)).build(),
+                        HelloResponse.newBuilder().setStatus(CallStatus.ANSWERED).build())
+                .getSlowDisks().toStringUtf8();
     }
 
     @Test

@@ -1,29 +1,31 @@
 package io.tidemark.controller.service;
 
-import org.apache.kafka.common.protocol.ApiKeys;
-import com.google.protobuf.ByteString;
-import io.tidemark.controller.call.CallStatus;
-import io.tidemark.controller.active.ControllerFixture;
-import io.tidemark.controller.decision.ControllerResult;
-import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
-import io.tidemark.common.metadata.image.Events;
-import io.tidemark.controller.call.ForwardRequest;
-import io.tidemark.controller.call.ForwardResponse;
-import java.util.List;
-import io.tidemark.common.metadata.record.MetadataBatch;
-import io.tidemark.common.metadata.record.MetadataRecord;
-import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.NodeConfigs;
-import io.tidemark.common.port.Outcome;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.tidemark.controller.call.RepeatPolicy;
-import org.junit.jupiter.api.Test;
-import io.tidemark.common.sasl.TokenSecret;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.MetadataBatch;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.port.Outcome;
+import io.tidemark.common.sasl.TokenSecret;
+import io.tidemark.controller.active.ControllerFixture;
+import io.tidemark.controller.call.CallStatus;
+import io.tidemark.controller.call.ForwardRequest;
+import io.tidemark.controller.call.ForwardResponse;
+import io.tidemark.controller.call.RepeatPolicy;
+import io.tidemark.controller.decision.ControllerResult;
+import java.util.List;
+import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class DeduplicatedCommandTest {
-    private static final ForwardRequest FIRST = ForwardRequest.newBuilder().setApiKey(ApiKeys.DELETE_TOPICS.id)
+    private static final ForwardRequest FIRST = ForwardRequest.newBuilder()
+            .setApiKey(ApiKeys.DELETE_TOPICS.id)
             .setApiVersion(ApiKeys.DELETE_TOPICS.latestVersion()).setClientId("app").addAttempts(1).build();
     private static final ForwardRequest REPEAT = FIRST.toBuilder().addAttempts(2).build();
 
@@ -80,11 +82,13 @@ class DeduplicatedCommandTest {
 
     @Test
     void aRepeatIsRefusedIfAnOlderControllerMayHaveAppliedIt() {
-        fixture.quorum.commitForeign(MetadataBatch.newBuilder().setEpoch(1).addRecords(Events.barrier(1)).build());
+        fixture.quorum
+                .commitForeign(MetadataBatch.newBuilder().setEpoch(1).addRecords(Events.barrier(1)).build());
         fixture.activate(2);
 
         assertThat(commit(submit(REPEAT)).getStatus()).isEqualTo(CallStatus.REFUSED);
-        assertThat(commit(submit(REPEAT.toBuilder().setFirstAttemptOffset(1).build())).getBody()).isEqualTo(body);
+        assertThat(commit(submit(REPEAT.toBuilder().setFirstAttemptOffset(1).build())).getBody())
+                .isEqualTo(body);
     }
 
     @Test
@@ -116,8 +120,10 @@ class DeduplicatedCommandTest {
     void theReceiptOfATokenLacksItsHmac() {
         NodeConfig config = NodeConfigs.of("delegation.token.secret.key=s3cret");
         byte[] hmac = TokenSecret.of(config).orElseThrow().hmac("id");
-        ForwardRequest request = FIRST.toBuilder().setApiKey(ApiKeys.CREATE_DELEGATION_TOKEN.id).setApiVersion(3).build();
-        body = ForwardedRequest.of(request).serialize(new CreateDelegationTokenResponseData().setTokenId("id").setHmac(hmac));
+        ForwardRequest request = FIRST.toBuilder().setApiKey(ApiKeys.CREATE_DELEGATION_TOKEN.id)
+                .setApiVersion(3).build();
+        body = ForwardedRequest.of(request)
+                .serialize(new CreateDelegationTokenResponseData().setTokenId("id").setHmac(hmac));
         fixture.activate(1);
         submit(request);
 

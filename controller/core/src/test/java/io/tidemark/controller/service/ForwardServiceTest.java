@@ -7,7 +7,9 @@ import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataBatch;
+import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.wire.BodyCodec;
 import io.tidemark.common.wire.WireLimits;
 import io.tidemark.controller.active.ControllerFixture;
@@ -17,6 +19,7 @@ import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.ForwardResponse;
+import io.tidemark.controller.call.RepeatPolicy;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.sim.SeededRandomness;
@@ -122,6 +125,20 @@ class ForwardServiceTest {
         call(allocate(7).toBuilder().addAttempts(11).addAttempts(22).build());
 
         assertThat(attempts).containsExactly(11L, 22L);
+    }
+
+    @Test
+    void aRepeatedChangeOfAMirrorIsAnsweredWithTheCommittedOffset() throws Exception {
+        fixture.activate(1);
+        List<ForwardResponse> replies = call(RepeatPolicy.BY_RECEIPT.encode(ForwardRequest.newBuilder()
+                .setApiKey(NodeStatusApi.KEY).setClientId("mirror").addAttempts(11).addAttempts(22).build()));
+        assertThat(fixture.inFlight().getFirst().getReceipt().getRequestId()).isEqualTo(11);
+        fixture.quorum.commitAll();
+        fixture.settle();
+
+        MirrorResponse response = MirrorResponse.parseFrom(replies.getFirst().getBody());
+        assertThat(response.getErrorMessage()).isNotEmpty();
+        assertThat(response.getMetadataEndOffset()).isEqualTo(fixture.committed().endOffset());
     }
 
     @Test

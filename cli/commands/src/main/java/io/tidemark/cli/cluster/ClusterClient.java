@@ -1,6 +1,7 @@
 package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Creates Kafka clients for one cluster, and waits for their results. Safe on any thread, except {@link #close}. */
@@ -50,6 +52,7 @@ public final class ClusterClient implements AutoCloseable {
     /** How long a command that only reads waits for a result before it considers that the controllers may be gone. */
     private static final int READ_PATIENCE_MS = 3_000;
 
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Map<String, Object> settings;
@@ -71,6 +74,12 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Connects to a cluster; the settings are those of Kafka's clients, with bootstrap servers or controllers. */
     static ClusterClient connect(Map<String, Object> settings) throws CommandException {
+        return connect(settings, false);
+    }
+
+    /** @param avoidsStuckServers whether the admin client begins at a {@link ResponsiveServer} */
+    static ClusterClient connect(Map<String, Object> settings, boolean avoidsStuckServers)
+            throws CommandException {
         String servers = String.valueOf(settings.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                 settings.get(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG)));
         ReachabilityCheck.check(servers);
@@ -80,11 +89,29 @@ public final class ClusterClient implements AutoCloseable {
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, RESPONSE_TIMEOUT_MS / 3,
                 AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false), settings);
         try {
+            if (avoidsStuckServers && servers.contains(","))
+                responsive(servers, settings).ifPresent(each -> forAdmin.replace(
+                        CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
+                        Utils.formatAddress(each.host(), each.port())));
             RequestedRight requested = new RequestedRight();
             return new ClusterClient(settings, servers, new SocketTransport(),
                     new NotingAdmin(forAdmin, requested), requested);
         } catch (KafkaException e) {
             throw ClientErrors.toCommandException(servers, settings, e);
+        }
+    }
+
+    private static Optional<Node> responsive(String servers, Map<String, Object> settings)
+            throws CommandException {
+        AdminClientConfig config = new AdminClientConfig(settings);
+        List<Node> nodes = ReachabilityCheck.addresses(servers).stream()
+                .map(each -> new Node(-1, each.getHostString(), each.getPort())).toList();
+        try {
+            return ResponsiveServer.among(nodes,
+                    each -> new NodeStatusExchange(new SocketTransport(), config, PROBE_TIMEOUT)
+                            .ask(each, NodeStatusRequest.getDefaultInstance()));
+        } catch (InterruptedException e) {
+            throw CommandException.interrupted(e);
         }
     }
 

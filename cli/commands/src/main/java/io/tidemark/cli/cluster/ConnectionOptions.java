@@ -132,4 +132,11 @@ public class ConnectionOptions {
             return query.run(client);
         }
     }
+
+    /** As {@link #query}, for a cluster in which some bootstrap servers may hang. */
+    public <T> T diagnose(Query<T> query) throws CommandException {
+        try (ClusterClient client = ClusterClient.connect(settings(Map.of()), true)) {
+            return query.run(client);
+        }
+    }
 }

@@ -29,7 +29,7 @@ final class ClusterStatusCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         ObservedCluster cluster = ClusterWait.until(
-                () -> options.query(client -> new ClusterReader(client).readAll()),
+                () -> options.diagnose(client -> new ClusterReader(client).readAll()),
                 ClusterStatusCommand::firstProblem, patience, err());
         ClusterDiagnosis diagnosis = ClusterDiagnosis.of(cluster);
         List<HealthFinding> findings = diagnosis.findings();

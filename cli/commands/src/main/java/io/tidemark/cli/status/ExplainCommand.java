@@ -34,7 +34,7 @@ public final class ExplainCommand extends ConnectingCommand {
                     ? "There is one cluster; it takes no name"
                     : "Specify the " + kind + ", such as 'explain " + kind + " "
                             + (kind == Subject.Kind.BROKER ? "2'" : "NAME'"));
-        Explanation explanation = options.query(client -> new Explainer(client, err()).explain(kind,
+        Explanation explanation = options.diagnose(client -> new Explainer(client, err()).explain(kind,
                 name == null ? "" : name));
         print(explanation, out());
         return explanation.isWell() ? 0 : 1;

@@ -61,13 +61,19 @@ public final class KafkaCluster implements ServerCluster {
     public static KafkaCluster format(Path home, IntFunction<Path> data, Path jars, int nodes,
             String settings,
             NodeLauncher hosts) throws Exception {
+        return format(home, data, jars, nodes, _ -> settings, hosts);
+    }
+
+    /** The same, with settings that differ between the nodes. */
+    public static KafkaCluster format(Path home, IntFunction<Path> data, Path jars, int nodes,
+            IntFunction<String> settings, NodeLauncher hosts) throws Exception {
         List<Integer> ports = FreePorts.take(2 * nodes);
         KafkaCluster cluster = new KafkaCluster(home, data, jars, hosts, ports.subList(0, nodes));
         String voters = IntStream.rangeClosed(1, nodes)
                 .mapToObj(id -> id + "@" + hosts.address(id) + ":" + ports.get(nodes + id - 1))
                 .collect(Collectors.joining(","));
         for (int id = 1; id <= nodes; id++)
-            cluster.format(id, ports.get(nodes + id - 1), voters, settings);
+            cluster.format(id, ports.get(nodes + id - 1), voters, settings.apply(id));
         return cluster;
     }
 
@@ -94,9 +100,10 @@ public final class KafkaCluster implements ServerCluster {
                 log.dirs=%5$s
                 %6$s
                 """.formatted(id, clientListener, listeners, voters, logDirectory(id), settings));
-        List<String> command = java("kafka.tools.StorageTool", "format", "--cluster-id", CLUSTER_ID,
-                "--config",
-                properties(id).toString());
+        List<String> command = ShortLivedJvm.kafkaProgram(home)
+                .with("-cp", jars.toAbsolutePath() + "/*", "kafka.tools.StorageTool", "format",
+                        "--cluster-id", CLUSTER_ID, "--config", properties(id).toString())
+                .words();
         Path said = home.resolve("kafka-" + id).resolve("format.out");
         Process format = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile())
                 .start();

@@ -5,11 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ext4 file systems on loop devices, one for each process, that can fail or lose power, also several at the same
+ * Ext4 file systems on loop devices, one for each process, that can stall, fail or lose power, also several at the same
  * moment. They are numbered from 0. Needs root and loop devices, and removes everything afterwards.
  */
 public final class LoopImages implements AutoCloseable {
@@ -58,6 +59,15 @@ public final class LoopImages implements AutoCloseable {
             ioctl $root, 0x8004587d, $flags or die $!
             """;
 
+    /** Formats an image, attaches it without a second page cache, and links {@code $2} to its device. */
+    private static final String ATTACH = """
+            truncate -s "$3" "$1"
+            mkfs.ext4 -qF -m 0 -i 65536 -E lazy_itable_init=1,lazy_journal_init=1,nodiscard "$1"
+            device=$(losetup --find --show --direct-io=on "$1")
+            ln -s "$device" "$2"
+            (($(losetup -nO DIO "$device"))) || { echo "the file system of $1 has no direct I/O"; false; }
+            """;
+
     private final List<Path> images = new ArrayList<>();
     private final List<Path> mountPoints = new ArrayList<>();
     private final Path store;
@@ -92,11 +102,75 @@ public final class LoopImages implements AutoCloseable {
             if (failure == null)
                 failure = run("perl", "-e", "exit 0");
             if (failure == null)
-                failure = run("mount", "-o", OPTIONS, image.toString(), mountPoint.toString());
+                failure = SystemCommand.failureOf(made.mount(i));
             if (failure != null)
                 whyNot.add(failure);
         }
         return made;
+    }
+
+    /**
+     * Creates and mounts file systems whose images are on the disk of {@code directory}, and that keep their
+     * {@link #device} across restarts. They take only the space that is written, and {@code removal} removes them.
+     *
+     * @throws IOException if this machine does not support it, with the reason
+     */
+    public static LoopImages onDisk(Path directory, int count, int gibibytes, Removal removal)
+            throws IOException {
+        LoopImages made = new LoopImages(Files.createTempDirectory(directory, "loop-images"));
+        for (int i = 0; i < count; i++) {
+            made.images.add(made.store.resolve("ext4-" + i + ".img"));
+            made.mountPoints.add(Files.createDirectory(directory.resolve("mnt-" + i)));
+        }
+        removal.add(made.removal());
+        for (int i = 0; i < count; i++) {
+            SystemCommand.require(List.of("bash", "-euc", ATTACH, "bash", made.images.get(i).toString(),
+                    made.deviceLink(i).toString(), gibibytes + "G"));
+            SystemCommand.require(made.mount(i));
+        }
+        return made;
+    }
+
+    private Path deviceLink(int index) {
+        return store.resolve("device-" + index);
+    }
+
+    private List<String> mount(int index) {
+        boolean isAttached = Files.exists(deviceLink(index));
+        return List.of("mount", "-o", isAttached ? "noatime,noinit_itable" : OPTIONS,
+                (isAttached ? deviceLink(index) : images.get(index)).toString(), directory(index).toString());
+    }
+
+    /** Returns the device number, such as "7:0", of a file system that {@link #onDisk} has created. */
+    public String device(int index) throws IOException {
+        Path name = Files.readSymbolicLink(deviceLink(index)).getFileName();
+        return Files.readString(Path.of("/sys/block").resolve(name).resolve("dev")).strip();
+    }
+
+    /** Blocks all writes to some file systems at the same moment, as a snapshot does. Returns once they are flushed. */
+    public void freeze(List<Integer> indexes) throws IOException {
+        String starts = indexes.stream().map(each -> fsfreeze(each, "-f") + " & pids+=($!); ")
+                .collect(Collectors.joining());
+        SystemCommand.require(List.of("bash", "-ec", starts + "for pid in ${pids[@]}; do wait $pid; done"));
+    }
+
+    /** Ends a {@link #freeze}; does nothing to a file system that is not frozen. */
+    public void thaw(int index) {
+        run("bash", "-c", fsfreeze(index, "-u"));
+    }
+
+    /**
+     * The command does nothing after an unmount, when it would freeze the machine's own file system instead. The
+     * lock makes a thaw wait for a freeze that is still flushing, during which it would have no effect.
+     */
+    private String fsfreeze(int index, String option) {
+        return "(cd '%s' && [[ $(stat -c %%d .) != $(stat -c %%d ..) ]] && flock '%s' fsfreeze %s .)"
+                .formatted(directory(index), images.get(index), option);
+    }
+
+    /** Returns the commands that thaw all file systems. A process that writes to a frozen one cannot even be killed. */
+    public List<String> thawing() {
+        return IntStream.range(0, images.size()).mapToObj(each -> fsfreeze(each, "-u")).toList();
     }
 
     public Path directory(int index) {
@@ -132,15 +206,16 @@ public final class LoopImages implements AutoCloseable {
     public void restart(int index) {
         String mountPoint = directory(index).toString();
         SystemCommand.run(List.of("umount", mountPoint));
-        SystemCommand.run(List.of("mount", "-o", OPTIONS, images.get(index).toString(), mountPoint));
+        SystemCommand.run(mount(index));
         if (Files.exists(directory(index).resolve(WITNESS)))
             throw new AssertionError("Unsynced data was not lost in " + mountPoint);
     }
 
     /** Returns the commands that remove everything, for a shell that outlives this process. */
     public List<String> removal() {
-        List<String> commands = new ArrayList<>();
+        List<String> commands = new ArrayList<>(thawing());
         mountPoints.forEach(each -> commands.add("umount '" + each + "' || umount -l '" + each + "'"));
+        images.forEach(each -> commands.add("losetup -nO NAME -j '" + each + "' | xargs -r losetup -d"));
         commands.add("rm -r '" + store + "'");
         return commands;
     }
@@ -151,6 +226,7 @@ public final class LoopImages implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        IntStream.range(0, images.size()).forEach(this::thaw);
         for (Path mountPoint : mountPoints) {
             if (run("mountpoint", "-q", mountPoint.toString()) == null
                     && run("umount", mountPoint.toString()) != null)

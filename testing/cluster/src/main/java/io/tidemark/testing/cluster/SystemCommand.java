@@ -38,6 +38,13 @@ public final class SystemCommand {
         run(words(command));
     }
 
+    /** Runs a command that this machine may not support, and throws its output if it fails. */
+    public static void require(List<String> command) throws IOException {
+        String failure = failureOf(command);
+        if (failure != null)
+            throw new IOException(failure);
+    }
+
     static List<String> words(String command) {
         return List.of(command.split(" "));
     }

@@ -143,6 +143,7 @@ final class FaultRun implements AutoCloseable {
     /** Starts the nodes and the clients, and returns once each workload has written or read a record. */
     void start() throws Exception {
         directory.describe(options);
+        machines.limits().ifPresent(limits -> coverage.put("Profile", limits));
         log.event("starts " + options.nodes() + " nodes in "
                 + options.platform().name().toLowerCase(Locale.ROOT) + "; " + directory.path());
         for (int node = 1; node <= machines.nodes(); node++)

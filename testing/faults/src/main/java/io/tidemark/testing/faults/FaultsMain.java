@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults;
 
 import io.tidemark.testing.faults.injection.FaultKind;
+import io.tidemark.testing.faults.machine.Equipment;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.NodeSoftware;
 import io.tidemark.testing.faults.machine.Platform;
@@ -58,6 +59,9 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--load", paramLabel = "usual|saturating", defaultValue = "usual", description = "saturating adds librdkafka writers that do not wait for answers. They first run for up to a minute without faults, in which no replica may leave an ISR, no broker be fenced, no leader change and no record be stored twice.")
     private String load;
 
+    @Option(names = "--profile", paramLabel = "cloud", description = "Gives each node a volume of 125 MiB/s and 3,000 operations a second, fsyncs of 5 ms, round trips of 2 ms to the others, and 1 GiB of memory. Runs in network namespaces.")
+    private @Nullable String profile;
+
     @Option(names = "--registry", description = "Also registers, deletes and reads schemas on all nodes at once.")
     private boolean hasRegistry;
 
@@ -76,7 +80,7 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--containers", description = "Runs in containers. That is the default if a Docker engine answers.")
     private boolean inContainers;
 
-    @Option(names = "--namespaces", description = "Runs in network namespaces, which needs root. That is the default without an engine, and for power, --against and --steady.")
+    @Option(names = "--namespaces", description = "Runs in network namespaces, which needs root. That is the default without an engine, for --against and --steady, and if --faults names power or a stall.")
     private boolean inNamespaces;
 
     @Option(names = "--upgrade-from", paramLabel = "DIR|COMMIT", description = "Starts the nodes from this distribution, or a build of this commit, and adds the fault upgrade (default for that fault: 8c3dbce4).")
@@ -163,6 +167,9 @@ final class FaultsMain implements Callable<Integer> {
         require(!isSteady || (faults.isEmpty() && !inContainers),
                 "--steady excludes --faults and --containers");
         require(!inContainers || !inNamespaces, "--containers and --namespaces exclude each other");
+        require(profile == null || profile.equals("cloud"), "--profile takes 'cloud' only");
+        require(profile == null || !inContainers,
+                "--profile excludes --containers, which have no loop devices");
         require(!inContainers || against == null, "Kafka's nodes do not run in containers");
         require(!workloads().contains(FaultWorkload.TIERED) || against == null,
                 "Kafka's nodes have no object store for the workload tiered");
@@ -190,9 +197,13 @@ final class FaultsMain implements Callable<Integer> {
     }
 
     private Platform platform() {
+        if (profile != null)
+            return Platform.CLOUD;
         if (inContainers)
             return Platform.CONTAINERS;
-        if (inNamespaces || isSteady || against != null || kinds().contains(FaultKind.POWER))
+        boolean namesStall = !faults.isEmpty()
+                && kinds().stream().anyMatch(each -> each.equipment().contains(Equipment.DISK_FREEZE));
+        if (inNamespaces || isSteady || against != null || namesStall || kinds().contains(FaultKind.POWER))
             return Platform.NAMESPACES;
         Platform available = Platform.available();
         if (available == Platform.NAMESPACES)

@@ -15,6 +15,12 @@ class FaultsMainTest {
     private final CommandLine command = FaultsMain.commandLine().setErr(new PrintWriter(err, true));
 
     @Test
+    void aProfileIsRefusedInContainers() {
+        assertThat(command.execute("--profile", "cloud", "--containers")).isEqualTo(2);
+        assertThat(err.toString()).contains("--profile excludes --containers");
+    }
+
+    @Test
     void aRunWithoutFaultsNeedsASaturatingLoad() {
         assertThat(command.execute("--faults", "none")).isEqualTo(2);
         assertThat(err.toString()).contains("--faults none needs --load saturating");

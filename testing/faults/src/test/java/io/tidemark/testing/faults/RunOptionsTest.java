@@ -31,8 +31,9 @@ class RunOptionsTest {
     @Test
     void aMachineWithoutFaketimeLeavesOutTheFaultsOfClocksAndSaysSo() {
         assertThat(withoutClocks.faults()).filteredOn(each -> !withoutClocks.isPossible(each))
-                .containsExactly(FaultKind.CLOCK, FaultKind.DRIFT);
-        assertThat(withoutClocks.leftOut()).containsExactly("clock, drift (needs faketime)");
+                .containsExactly(FaultKind.CLOCK, FaultKind.DRIFT, FaultKind.DISK_STALL,
+                        FaultKind.DISK_STALL_ALL);
+        assertThat(withoutClocks.leftOut()).hasSize(2).startsWith("clock, drift (needs faketime)");
     }
 
     @Test
@@ -43,7 +44,9 @@ class RunOptionsTest {
 
     @Test
     void eachPlatformNamesTheFaultsThatItCannotHave() {
-        assertThat(leftOutOn(Platform.CONTAINERS)).singleElement().asString().startsWith("power (");
+        assertThat(leftOutOn(Platform.CONTAINERS)).map(each -> each.substring(0, each.indexOf(" (")))
+                .containsExactly("disk-stall, disk-stall-all", "power");
+        assertThat(leftOutOn(Platform.CLOUD)).isEqualTo(leftOutOn(Platform.NAMESPACES));
         assertThat(leftOutOn(Platform.NAMESPACES)).singleElement().asString().startsWith("store (");
     }
 

@@ -32,7 +32,7 @@ public record Flood(String topic, int id, int writers, int recordBytes, int reco
                 Duration.ofMillis(numbers[5]));
     }
 
-    byte[] key(int number) {
+    public byte[] key(int number) {
         return ByteBuffer.allocate(2 * Integer.BYTES).putInt(id).putInt(number).array();
     }
 

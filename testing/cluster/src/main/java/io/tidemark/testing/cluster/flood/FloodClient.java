@@ -25,7 +25,7 @@ public enum FloodClient {
         ClientInstallations installations = new ClientInstallations(Files.createDirectories(FOLDER));
         try {
             return switch (this) {
-                case LIBRDKAFKA -> python(installations, "librdkafka", "python3-confluent-kafka");
+                case LIBRDKAFKA -> librdkafka("flood.py").with("librdkafka");
                 // Without the second package it computes checksums in Python, at a few MB/s.
                 case KAFKA_PYTHON -> python(installations, "kafka-python", "python3-kafka", "python3-crc32c");
                 case KAFKAJS -> Command.in(installations.npm("npm", SOURCES.resolve("node")), "node",
@@ -35,6 +35,13 @@ public enum FloodClient {
         } catch (NotInstalled reason) {
             throw new IOException(reason.getMessage(), reason);
         }
+    }
+
+    /** Installs librdkafka if necessary, and returns the command of a Python program that uses it. */
+    public static Command librdkafka(String program) throws IOException, InterruptedException, NotInstalled {
+        return new ClientInstallations(Files.createDirectories(FOLDER))
+                .debian("librdkafka", List.of("python3-confluent-kafka"))
+                .python(SOURCES.resolve("python").resolve(program));
     }
 
     private static Command python(ClientInstallations installations, String library, String... packages)

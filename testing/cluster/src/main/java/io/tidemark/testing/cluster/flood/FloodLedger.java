@@ -1,5 +1,7 @@
 package io.tidemark.testing.cluster.flood;
 
+import java.util.function.IntPredicate;
+
 /** The state of each record of a flood. The writers keep it in a file with a byte for each, which outlives a kill. */
 public final class FloodLedger {
     static final byte UNSENT = 0;
@@ -11,6 +13,14 @@ public final class FloodLedger {
 
     FloodLedger(byte... states) {
         this.states = states;
+    }
+
+    /** Returns the ledger of a writer that has sent the records below {@code sent}. */
+    public static FloodLedger of(int sent, IntPredicate isAcknowledged) {
+        byte[] states = new byte[sent];
+        for (int number = 0; number < sent; number++)
+            states[number] = isAcknowledged.test(number) ? ACKNOWLEDGED : WAITING;
+        return new FloodLedger(states);
     }
 
     byte state(int number) {

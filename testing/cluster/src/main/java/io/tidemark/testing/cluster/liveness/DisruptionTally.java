@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class DisruptionTally {
     /** A partition whose creation is no longer in the log. */
     private static final State UNKNOWN = new State(List.of(), List.of(), -1);
 
+    private final Predicate<Uuid> isCounted;
     private final Map<Key, State> partitions = new HashMap<>();
     private final Set<Integer> fenced = new HashSet<>();
     private final Set<Integer> terms = new HashSet<>();
@@ -29,11 +31,18 @@ final class DisruptionTally {
     private int fencings;
     private int elections;
 
+    /** @param isCounted selects the topics whose ISR exits and elections count */
+    DisruptionTally(Predicate<Uuid> isCounted) {
+        this.isCounted = isCounted;
+    }
+
     void created(Key key, List<Integer> replicas, List<Integer> isr, int leader) {
         partitions.put(key, new State(replicas, isr, leader));
     }
 
     void changed(Key key, Fields fields) {
+        if (!isCounted.test(key.topic()))
+            return;
         State before = partitions.getOrDefault(key, UNKNOWN);
         State after = new State(Objects.requireNonNullElse(fields.replicas(), before.replicas()),
                 Objects.requireNonNullElse(fields.isr(), before.isr()),

@@ -9,7 +9,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -35,16 +37,20 @@ public enum MetadataLogFormat {
      * @param logDirectories the log directories of the nodes; those without a metadata log are skipped
      */
     public Disruptions count(List<Path> logDirectories) throws IOException {
+        return count(logDirectories, _ -> true);
+    }
+
+    /** The same with the ISR exits and elections of some topics only. */
+    public Disruptions count(List<Path> logDirectories, Predicate<Uuid> isCounted) throws IOException {
         List<Counted> logs = new ArrayList<>();
         for (Path each : logDirectories)
-            logs.add(countIn(batches(each.resolve(DIRECTORY))));
+            logs.add(countIn(batches(each.resolve(DIRECTORY)), new DisruptionTally(isCounted)));
         return Collections
                 .max(logs, Comparator.comparingInt(Counted::lastTerm).thenComparingLong(Counted::lastOffset))
                 .disruptions();
     }
 
-    private Counted countIn(List<RecordBatch> batches) {
-        DisruptionTally tally = new DisruptionTally();
+    private Counted countIn(List<RecordBatch> batches, DisruptionTally tally) {
         if (batches.isEmpty())
             return new Counted(-1, -1, tally.total(false));
         Consumer<Record> changes = this == KAFKA ? new KafkaChanges(tally) : new TidemarkChanges(tally);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DisruptionTallyTest {
     private static final DisruptionTally.Key KEY = new DisruptionTally.Key(new Uuid(1, 2), 0);
 
-    private final DisruptionTally tally = new DisruptionTally();
+    private final DisruptionTally tally = new DisruptionTally(KEY.topic()::equals);
 
     @BeforeEach
     void startCluster() {
@@ -57,5 +57,14 @@ class DisruptionTallyTest {
         tally.term(5);
 
         assertThat(tally.total(true).since(earlier)).isEqualTo(new Disruptions(0, 1, 0, 1, true));
+    }
+
+    @Test
+    void aTopicThatIsNotSelectedDoesNotCount() {
+        DisruptionTally.Key other = new DisruptionTally.Key(new Uuid(3, 4), 0);
+        tally.created(other, List.of(1, 2), List.of(1, 2), 1);
+        tally.changed(other, new DisruptionTally.Fields(null, List.of(2), 2));
+
+        assertThat(tally.total(true)).isEqualTo(Disruptions.NONE);
     }
 }

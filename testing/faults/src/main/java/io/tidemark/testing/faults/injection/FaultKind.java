@@ -36,6 +36,10 @@ public enum FaultKind {
     DISK_FULL("a node's disk has no space left", choices -> new FullDisk(choices.node()), Trait.DISK,
             Trait.DAMAGE),
     DISK_ERROR("a node's disk fails", choices -> new FailedDisk(choices.node()), Trait.DISK, Trait.DAMAGE),
+    DISK_STALL("writes to a node's disk block", choices -> new StalledDisks(List.of(choices.node())),
+            Trait.DISK, Trait.FREEZE),
+    DISK_STALL_ALL("writes to all disks block", choices -> new StalledDisks(choices.shuffledNodes()),
+            Trait.DISK, Trait.FREEZE),
     POWER("power failure of some nodes; all flush each record then",
             choices -> new PowerFailure(choices.random().nextBoolean() ? choices.shuffledNodes()
                     : choices.majority()),
@@ -61,6 +65,8 @@ public enum FaultKind {
         CLOCK,
         /** Needs a file system for each node. */
         DISK,
+        /** Needs file systems whose writes can be blocked. */
+        FREEZE,
         /** Needs a limit on the rate of a network. */
         RATE,
         /** Needs random loss of packets. */
@@ -128,6 +134,7 @@ public enum FaultKind {
             switch (each) {
                 case CLOCK -> equipment.add(Equipment.CLOCKS);
                 case DISK -> equipment.add(Equipment.DISKS);
+                case FREEZE -> equipment.add(Equipment.DISK_FREEZE);
                 case RATE -> equipment.add(Equipment.RATE_LIMITS);
                 case LOSS -> equipment.add(Equipment.PACKET_LOSS);
                 case FILTER -> equipment.add(Equipment.PACKET_FILTER);

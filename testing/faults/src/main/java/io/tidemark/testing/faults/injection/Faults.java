@@ -52,6 +52,11 @@ public final class Faults {
         return new FailedDisk(node);
     }
 
+    /** Blocks writes to the disks of nodes. Needs {@link Equipment#DISKS} and {@link Equipment#DISK_FREEZE}. */
+    public static ClusterFault stalledDisks(Integer... nodes) {
+        return new StalledDisks(List.of(nodes));
+    }
+
     /** Lets the object store of the tiered workload fail. Needs {@link Equipment#STORE_SWITCH}. */
     public static ClusterFault failedStore() {
         return new FailedStore();

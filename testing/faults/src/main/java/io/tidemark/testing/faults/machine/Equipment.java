@@ -6,6 +6,8 @@ public enum Equipment {
     DISKS,
     /** File systems that can lose what was not synced. */
     POWER_SWITCH,
+    /** File systems whose writes can be blocked. */
+    DISK_FREEZE,
     /** An object store that can be made to fail. */
     STORE_SWITCH,
     /** A wall clock for each node. */

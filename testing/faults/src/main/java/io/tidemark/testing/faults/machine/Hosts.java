@@ -4,6 +4,8 @@ import io.tidemark.testing.cluster.NodeLauncher;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The machines of one {@link Platform}, numbered from 1. Their files may be out of this process's reach, so everything
@@ -37,6 +39,16 @@ interface Hosts extends NodeLauncher, MachineShell, AutoCloseable {
      * @throws IOException if that is not supported, with the reason
      */
     NodeDisks createDisks() throws IOException;
+
+    /** Returns the command that runs a node within the limits of its machine. */
+    default List<String> limited(int node, List<String> command) {
+        return command;
+    }
+
+    /** Describes those limits, if there are any. */
+    default Optional<String> limits() {
+        return Optional.empty();
+    }
 
     /** Kills all processes, and removes the machines. */
     @Override

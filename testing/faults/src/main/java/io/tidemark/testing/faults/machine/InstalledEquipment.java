@@ -41,7 +41,7 @@ final class InstalledEquipment {
                     () -> network.startLoss(1, 1), () -> network.endLoss(1, 1));
             case PACKET_DELAY -> require("Delays need perl and the target NFQUEUE of iptables",
                     () -> network.startDelay(1, 1), () -> network.endDelay(1));
-            case POWER_SWITCH, STORE_SWITCH -> {
+            case POWER_SWITCH, DISK_FREEZE, STORE_SWITCH -> {
                 // The platform decides.
             }
         }

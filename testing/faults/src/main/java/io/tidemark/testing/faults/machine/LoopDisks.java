@@ -4,13 +4,20 @@ import io.tidemark.testing.cluster.LoopImages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** An ext4 file system on a loop device for each node. A failed one answers every operation with an I/O error. */
 final class LoopDisks extends NodeDisks {
     private final LoopImages images;
+    /** Has a node once for each stall of its disk that has not been resumed. */
+    private final List<Integer> stalls = new ArrayList<>();
+    private final Set<Integer> frozen = new HashSet<>();
+    /** The disks that wait for a restart. They must not be frozen, since an unmounted one could not be thawed. */
+    private final Set<Integer> broken = new HashSet<>();
 
-    private LoopDisks(Hosts hosts, LoopImages images) {
+    LoopDisks(Hosts hosts, LoopImages images) {
         super(hosts);
         this.images = images;
     }
@@ -31,18 +38,52 @@ final class LoopDisks extends NodeDisks {
     }
 
     @Override
-    public void fail(int node, List<Long> pids) {
+    public synchronized void fail(int node, List<Long> pids) {
+        thaw(node);
+        broken.add(node);
         images.fail(node - 1);
     }
 
     @Override
-    public void cutPower(List<Integer> nodes, List<Long> pids) {
+    public synchronized void cutPower(List<Integer> nodes, List<Long> pids) {
+        nodes.forEach(this::thaw);
+        broken.addAll(nodes);
         images.cutPower(nodes.stream().map(node -> node - 1).toList(), pids);
     }
 
     @Override
-    public void restart(int node) {
+    public synchronized void restart(int node) {
+        thaw(node);
         images.restart(node - 1);
+        broken.remove(node);
+    }
+
+    @Override
+    public synchronized void stall(List<Integer> nodes) throws IOException {
+        List<Integer> working = nodes.stream()
+                .filter(node -> !frozen.contains(node) && !broken.contains(node)).toList();
+        stalls.addAll(nodes);
+        frozen.addAll(working);
+        try {
+            images.freeze(working.stream().map(node -> node - 1).toList());
+        } catch (IOException e) {
+            resume(nodes);
+            throw e;
+        }
+    }
+
+    @Override
+    public synchronized void resume(List<Integer> nodes) {
+        for (Integer node : nodes) {
+            stalls.remove(/* element */ node);
+            if (!stalls.contains(node))
+                thaw(node);
+        }
+    }
+
+    private void thaw(int node) {
+        if (frozen.remove(node))
+            images.thaw(node - 1);
     }
 
     /** Returns the commands that remove the disks; the nodes must have ended. */

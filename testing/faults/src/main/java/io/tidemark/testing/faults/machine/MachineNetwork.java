@@ -1,23 +1,14 @@
 package io.tidemark.testing.faults.machine;
 
+import io.tidemark.testing.cluster.PacketDelay;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The network between the machines, and its faults. Thread-safe. */
 public final class MachineNetwork {
-    /** The number of the netfilter queue for delayed packets. */
-    private static final String QUEUE = "1";
-    private static final String DELAY_RULE = "INPUT -j NFQUEUE --queue-num " + QUEUE + " --queue-bypass";
-    /** Returns once the script has bound the queue. It prints the pid, or why it has failed. */
-    private static final String START_DELAY = """
-            exec 3< <(exec perl -e "$1" "$2" "$3" 2>&1)
-            read -r line <&3
-            if [[ $line == ready ]]; then echo $!; else echo "$line"; false; fi
-            """;
+    private static final PacketDelay DELAY = new PacketDelay(1);
+    private static final String DELAY_RULE = "INPUT " + DELAY.target();
 
     private final Hosts hosts;
     /** The process that delays the packets of each machine. */
@@ -62,13 +53,10 @@ public final class MachineNetwork {
 
     /** Delays each packet that a machine receives. The rule comes last, since no other one sees a queued packet. */
     public void startDelay(int machine, int delayMs) throws IOException {
-        try (InputStream script = Objects
-                .requireNonNull(MachineNetwork.class.getResourceAsStream("delay.pl"))) {
-            delays.put(machine,
-                    hosts.shell(machine, START_DELAY,
-                            new String(script.readAllBytes(), StandardCharsets.UTF_8),
-                            QUEUE, delayMs).strip());
-        }
+        CommandResult started = hosts.run(machine, DELAY.start(delayMs));
+        if (started.exitCode() != 0)
+            throw new IOException(started.failure("delay.pl"));
+        delays.put(machine, started.output().strip());
         hosts.shell(machine, "iptables -w -A " + DELAY_RULE);
     }
 

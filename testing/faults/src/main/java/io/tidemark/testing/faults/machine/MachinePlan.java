@@ -2,6 +2,8 @@ package io.tidemark.testing.faults.machine;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The machines that a run wants.
@@ -15,7 +17,11 @@ public record MachinePlan(Platform platform, NodeSoftware software, List<Integer
         Set<Equipment> equipment, boolean hasObjectStore, boolean isCombined) {
     public MachinePlan {
         shards = List.copyOf(shards);
-        equipment = Set.copyOf(equipment);
+        // The profile's limits are those of the nodes' own volumes.
+        equipment = Stream
+                .concat(equipment.stream(),
+                        platform == Platform.CLOUD ? Stream.of(Equipment.DISKS) : Stream.empty())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     public int nodes() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,11 @@ public final class Machines implements AutoCloseable {
     /** What the plan has asked for and the machines lack, each with the reason. */
     public Map<Equipment, String> missing() {
         return equipment.missing();
+    }
+
+    /** Describes the limits of the nodes' hardware, in a run that has a profile. */
+    public Optional<String> limits() {
+        return hosts.limits();
     }
 
     /** The number of nodes. */

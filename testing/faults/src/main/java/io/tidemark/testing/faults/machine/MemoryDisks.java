@@ -45,4 +45,14 @@ final class MemoryDisks extends NodeDisks {
     public void restart(int node) throws IOException {
         hosts.shell(node, "chmod 755 \"$1\"", DIRECTORY);
     }
+
+    @Override
+    public void stall(List<Integer> nodes) {
+        throw new UnsupportedOperationException("A tmpfs cannot be frozen");
+    }
+
+    @Override
+    public void resume(List<Integer> nodes) {
+        // No disk has stalled.
+    }
 }

@@ -2,19 +2,29 @@ package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.DirectoryTree;
 import io.tidemark.testing.cluster.Namespaces;
+import io.tidemark.testing.cluster.Removal;
 import io.tidemark.testing.cluster.ServerProcess;
+import io.tidemark.testing.cluster.cloud.CloudMachines;
+import io.tidemark.testing.cluster.cloud.CloudProfile;
+import io.tidemark.testing.cluster.cloud.ProfileCheck;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A network namespace of this machine for each machine. They share its files. */
 final class NamespaceHosts implements Hosts {
+    private static final int CLOUD_VOLUME_GIB = 8;
+
     private final Path directory;
     private final int nodes;
     private final Namespaces namespaces;
     private final Removal removal;
+    private @Nullable CloudMachines cloud;
+    private @Nullable String limits;
 
     private NamespaceHosts(Path directory, int nodes, Namespaces namespaces, Removal removal) {
         this.directory = directory;
@@ -35,6 +45,29 @@ final class NamespaceHosts implements Hosts {
             removal.close();
             throw e;
         }
+    }
+
+    /** Applies a profile to the nodes' machines and checks it; removes all machines if that fails. */
+    NamespaceHosts limitTo(CloudProfile profile) throws IOException {
+        try {
+            cloud = CloudMachines.create(profile, new CloudMachines.Sizes(nodes, 1, CLOUD_VOLUME_GIB),
+                    namespaces, directory, removal);
+            limits = new ProfileCheck(cloud).run();
+            return this;
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    @Override
+    public List<String> limited(int node, List<String> command) {
+        return cloud == null ? command : cloud.limited(node, command);
+    }
+
+    @Override
+    public Optional<String> limits() {
+        return Optional.ofNullable(limits);
     }
 
     @Override
@@ -85,6 +118,8 @@ final class NamespaceHosts implements Hosts {
 
     @Override
     public NodeDisks createDisks() throws IOException {
+        if (cloud != null)
+            return new LoopDisks(this, cloud.images());
         LoopDisks disks = LoopDisks.create(this, directory, nodes);
         // A file system stays busy until the processes in the namespaces have ended.
         removal.add(disks.removal());

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A file system for each node, which can become full or fail. */
+/** A file system for each node, which can become full, stall or fail. */
 public abstract sealed class NodeDisks permits LoopDisks, MemoryDisks {
     static final int MEGABYTES = 1_024;
     /** Allocates in steps, since a node writes meanwhile, and a tmpfs frees all pages of an allocation that fails. */
@@ -46,6 +46,15 @@ public abstract sealed class NodeDisks permits LoopDisks, MemoryDisks {
      * {@link Equipment#POWER_SWITCH}.
      */
     public abstract void cutPower(List<Integer> nodes, List<Long> pids);
+
+    /**
+     * Blocks all writes to some disks until {@link #resume} is called as often. A failure of a disk or its power ends
+     * the stall early. Needs {@link Equipment#DISK_FREEZE}.
+     */
+    public abstract void stall(List<Integer> nodes) throws IOException;
+
+    /** Ends one {@link #stall}. */
+    public abstract void resume(List<Integer> nodes);
 
     /** Repairs a disk after {@link #fail} or {@link #cutPower}; the node must have ended. */
     public abstract void restart(int node) throws IOException;

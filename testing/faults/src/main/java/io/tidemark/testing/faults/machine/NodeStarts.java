@@ -44,8 +44,10 @@ final class NodeStarts implements NodeLauncher {
         boolean isEarlier = earlierLauncher != null && !upgraded.contains(node);
         List<String> all = new ArrayList<>(
                 equipment.clocks().map(each -> each.prefix(node)).orElse(List.of()));
-        all.add(isEarlier ? String.valueOf(earlierLauncher) : command.getFirst());
-        all.addAll(command.subList(1, command.size()));
+        List<String> chosen = new ArrayList<>(command);
+        if (isEarlier)
+            chosen.set(0, String.valueOf(earlierLauncher));
+        all.addAll(hosts.limited(node, chosen));
         // The environment names a cache of the built distribution's classes.
         return hosts.start(node, all, isEarlier ? Map.of() : environment, output);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults.machine;
 
+import io.tidemark.testing.cluster.cloud.CloudProfile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -11,7 +12,9 @@ public enum Platform {
     /** Containers that Testcontainers starts. They need nothing but a Docker engine. */
     CONTAINERS,
     /** Network namespaces of this machine. They need root, {@code ip}, {@code nsenter} and {@code iptables}. */
-    NAMESPACES;
+    NAMESPACES,
+    /** Namespaces whose nodes have the slow volumes, the network and the memory of a {@code CloudProfile}. */
+    CLOUD;
 
     /** The cause and the remedy if containers are not available. */
     public static final String NO_ENGINE = "No Docker engine answers: start one, check that you may use its socket, or set DOCKER_HOST";
@@ -25,20 +28,23 @@ public enum Platform {
     public Optional<String> lacks(Equipment equipment) {
         if (this == CONTAINERS && equipment == Equipment.POWER_SWITCH)
             return Optional.of("A power failure needs loop devices, which only --namespaces uses");
-        if (this == NAMESPACES && equipment == Equipment.STORE_SWITCH)
+        if (this == CONTAINERS && equipment == Equipment.DISK_FREEZE)
+            return Optional.of("A stall needs loop devices, which only --namespaces uses");
+        if (this != CONTAINERS && equipment == Equipment.STORE_SWITCH)
             return Optional.of("A failing object store needs containers");
         return Optional.empty();
     }
 
     /** The option of the command line that selects it. */
     public String option() {
-        return "--" + name().toLowerCase(Locale.ROOT);
+        return (this == CLOUD ? "--profile " : "--") + name().toLowerCase(Locale.ROOT);
     }
 
     Hosts create(Path directory, int nodes, int machines, boolean hasDisks) throws IOException {
         return switch (this) {
             case CONTAINERS -> ContainerHosts.create(nodes, machines, hasDisks);
             case NAMESPACES -> NamespaceHosts.create(directory, nodes, machines);
+            case CLOUD -> NamespaceHosts.create(directory, nodes, machines).limitTo(CloudProfile.chosen());
         };
     }
 }

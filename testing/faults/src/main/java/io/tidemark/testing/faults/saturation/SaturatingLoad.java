@@ -36,7 +36,7 @@ public final class SaturatingLoad implements AutoCloseable {
     private static final int WRITERS = 8;
     private static final int RECORD_BYTES = 10_000;
     private static final int FLOOD_MB = 1_000;
-    /** The disks that faults can fill have 1 GiB. */
+    /** The disks that faults can fill have 1 GiB, except those of a profile. */
     private static final int SMALL_FLOOD_MB = 300;
     /** The writers are killed when a node stores this many floods. */
     private static final int DISK_FACTOR = 2;
@@ -69,7 +69,7 @@ public final class SaturatingLoad implements AutoCloseable {
         topic = new SaturatedTopic(machines);
         writers = new FloodProcess(FloodClient.LIBRDKAFKA.program(), machines.endpoint().outsideServers(),
                 directory);
-        floodMb = machines.hasDisks() ? SMALL_FLOOD_MB : FLOOD_MB;
+        floodMb = machines.hasDisks() && machines.limits().isEmpty() ? SMALL_FLOOD_MB : FLOOD_MB;
     }
 
     /** Creates the topic, and sends floods while no fault is injected. Returns a sentence for each broken rule. */

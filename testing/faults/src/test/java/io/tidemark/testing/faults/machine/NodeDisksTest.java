@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,5 +67,40 @@ class NodeDisksTest {
         disks.cutPower(List.of(1), List.of());
         disks.restart(1);
         assertThat(lost).doesNotExist();
+    }
+
+    @Test
+    void overlappingStallsBlockWritesUntilTheLastOneEnds() throws Exception {
+        disks.stall(List.of(1));
+        disks.stall(List.of(1, 2));
+        Process writer = startWriter(1);
+        disks.resume(List.of(1, 2));
+        assertThat(write(2)).hasContent("written");
+        assertThat(writer.waitFor(200, TimeUnit.MILLISECONDS)).isFalse();
+        disks.resume(List.of(1));
+        assertThat(writer.onExit()).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void aDiskThatFailsDuringStallsWorksAfterItsRestart() throws IOException {
+        disks.stall(List.of(1));
+        disks.fail(1, List.of());
+        disks.stall(List.of(1));
+        disks.restart(1);
+        assertThat(startWriter(1).onExit()).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(disks.directory(1).resolve("file")).exists();
+    }
+
+    @Test
+    void theRemovalOfTheMachinesEndsAStall() throws Exception {
+        disks.stall(List.of(1));
+        Process writer = startWriter(1);
+        assertThat(writer.waitFor(200, TimeUnit.MILLISECONDS)).isFalse();
+        hosts.close();
+        assertThat(writer.onExit()).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    private Process startWriter(int node) throws IOException {
+        return new ProcessBuilder("touch", disks.directory(node).resolve("file").toString()).start();
     }
 }

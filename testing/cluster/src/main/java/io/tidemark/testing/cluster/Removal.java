@@ -1,4 +1,4 @@
-package io.tidemark.testing.faults.machine;
+package io.tidemark.testing.cluster;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Removes what a run has created on this machine: a shell that waits until it is closed or this process has ended,
  * however that happens, and then runs the commands that it was given, the last ones first. Ctrl-C does not reach it.
  */
-final class Removal implements AutoCloseable {
+public final class Removal implements AutoCloseable {
     private static final int ENDS_WITHIN_S = 60;
 
     private static final String SCRIPT = """
@@ -24,7 +24,7 @@ final class Removal implements AutoCloseable {
         this.shell = shell;
     }
 
-    static Removal start() throws IOException {
+    public static Removal start() throws IOException {
         return new Removal(new ProcessBuilder("setsid", "bash", "-c", SCRIPT)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -32,7 +32,7 @@ final class Removal implements AutoCloseable {
     }
 
     /** Adds commands that run one after the other, before those that were added earlier. They may fail. */
-    void add(List<String> commands) throws IOException {
+    public void add(List<String> commands) throws IOException {
         shell.getOutputStream().write((String.join("; ", commands) + "\n").getBytes(StandardCharsets.UTF_8));
         shell.getOutputStream().flush();
     }

@@ -1,5 +1,6 @@
 package io.tidemark.testing.bench;
 
+import io.tidemark.testing.bench.load.Payloads;
 import io.tidemark.testing.cluster.ChosenServers;
 import java.io.BufferedReader;
 import java.io.IOException;

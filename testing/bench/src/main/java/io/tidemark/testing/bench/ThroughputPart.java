@@ -2,6 +2,7 @@ package io.tidemark.testing.bench;
 
 import io.tidemark.testing.bench.ClusterComparison.Pair;
 import io.tidemark.testing.bench.host.SystemSync;
+import io.tidemark.testing.bench.load.Payloads;
 import io.tidemark.testing.bench.load.TopicFiles;
 import io.tidemark.testing.bench.log.FullPageCache;
 import io.tidemark.testing.cluster.ChosenServers;

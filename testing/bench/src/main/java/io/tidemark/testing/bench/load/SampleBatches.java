@@ -1,6 +1,5 @@
 package io.tidemark.testing.bench.load;
 
-import io.tidemark.testing.bench.Payloads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,6 +1,7 @@
 package io.tidemark.testing.bench.overload;
 
 import io.tidemark.testing.bench.Clusters;
+import io.tidemark.testing.bench.light.LightWriter;
 import io.tidemark.testing.bench.log.FullPageCache;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.flood.Flood;
@@ -67,7 +68,8 @@ final class OverloadRun implements AutoCloseable {
     void measure(Path directory) throws Exception {
         new FloodTopic(cluster, admin, LIGHT_TOPIC, cluster.size()).create();
         Disruptions before = cluster.disruptions();
-        try (LightWriter light = new LightWriter(cluster.bootstrapServers(), LIGHT_TOPIC, cluster.size());
+        try (LightWriter light = LightWriter.withoutLinger(cluster.bootstrapServers(), LIGHT_TOPIC,
+                cluster.size());
                 FullPageCache pageCache = new FullPageCache(directory)) {
             pageCache.fill();
             runSteps(light);

@@ -1,4 +1,4 @@
-package io.tidemark.testing.bench;
+package io.tidemark.testing.bench.load;
 
 import java.io.IOException;
 import java.io.InputStream;

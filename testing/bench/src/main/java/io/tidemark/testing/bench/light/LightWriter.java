@@ -23,9 +23,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
-/** Sends 200 small records a second with acks=all, to some partitions in turns, and times the answers. */
+/** Sends small records at a steady rate with acks=all, to some partitions in turns, and times the answers. */
 public final class LightWriter implements AutoCloseable {
-    private static final long INTERVAL_NANOS = 5_000_000;
+    private static final Duration SHORT_INTERVAL = Duration.ofMillis(5);
+    /** librdkafka sends a request for each record, and Kafka replicates those of a connection one after the other. */
+    private static final Duration LONG_INTERVAL = Duration.ofMillis(20);
     private static final int RECORD_BYTES = 100;
 
     private record Sample(long dueNanos, CompletableFuture<Long> acknowledgedNanos) {
@@ -38,17 +40,19 @@ public final class LightWriter implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final LightProducer producer;
     private final List<Integer> partitions;
+    private final long intervalNanos;
     /** The records have the form of a flood's, so that the same audit checks them. */
     private final Flood form;
     private final ScheduledFuture<?> sending;
 
-    private LightWriter(LightProducer producer, String topic, List<Integer> partitions) {
+    private LightWriter(LightProducer producer, String topic, List<Integer> partitions, Duration interval) {
+        intervalNanos = interval.toNanos();
         this.producer = producer;
         this.partitions = partitions;
         form = new Flood(topic, 0, 1, RECORD_BYTES, Integer.MAX_VALUE, Flood.UNLIMITED, Duration.ZERO);
         long startNanos = System.nanoTime();
         AtomicInteger next = new AtomicInteger();
-        sending = clock.scheduleAtFixedRate(() -> send(next.getAndIncrement(), startNanos), 0, INTERVAL_NANOS,
+        sending = clock.scheduleAtFixedRate(() -> send(next.getAndIncrement(), startNanos), 0, intervalNanos,
                 TimeUnit.NANOSECONDS);
     }
 
@@ -57,7 +61,7 @@ public final class LightWriter implements AutoCloseable {
         return new LightWriter(
                 new JavaLightProducer(topic, Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
                         ProducerConfig.LINGER_MS_CONFIG, 0)),
-                topic, IntStream.range(0, partitions).boxed().toList());
+                topic, IntStream.range(0, partitions).boxed().toList(), SHORT_INTERVAL);
     }
 
     /** Starts Kafka's producer or librdkafka with its default settings. */
@@ -70,11 +74,11 @@ public final class LightWriter implements AutoCloseable {
                     FloodClient.librdkafka("cloud.py").with("relay", bootstrapServers, topic));
             case KAFKAJS, KAFKA_PYTHON -> throw new IllegalArgumentException(client + " has no light writer");
         };
-        return new LightWriter(producer, topic, partitions);
+        return new LightWriter(producer, topic, partitions, LONG_INTERVAL);
     }
 
     private void send(int number, long startNanos) {
-        Sample sample = new Sample(startNanos + number * INTERVAL_NANOS, new CompletableFuture<>());
+        Sample sample = new Sample(startNanos + number * intervalNanos, new CompletableFuture<>());
         samples.add(sample);
         producer.send(partitions.get(number % partitions.size()), form.key(number), RECORD_BYTES,
                 () -> sample.acknowledgedNanos().complete(System.nanoTime()));

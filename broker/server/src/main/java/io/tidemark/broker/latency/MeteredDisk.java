@@ -114,6 +114,11 @@ record MeteredDisk(Disk disk, DiskLatency latency) implements Disk {
     }
 
     @Override
+    public boolean isNameCached(Path path) {
+        return disk.isNameCached(path);
+    }
+
+    @Override
     public String bootId() {
         return disk.bootId();
     }

@@ -74,7 +74,7 @@ final class BrokerLogs {
         LogConfig untilAssigned = LogConfig.DEFAULT
                 .withProducerIdExpirationMs(StoredProducerExpiration.readMs(config, environment.disk()));
         PacedDisk disk = pacedDisk(config, environment, shards);
-List<LogEnvironment> owners = ofShards(environment, disk, shards, maxOpen, producers,
+        List<LogEnvironment> owners = ofShards(environment, disk, shards, maxOpen, producers,
                 config.logDirs().getFirst());
         LogStore.Setup setup = new LogStore.Setup(disk, environment.clock(),
                 environment.randomness(), environment.faults(),
@@ -102,7 +102,8 @@ List<LogEnvironment> owners = ofShards(environment, disk, shards, maxOpen, produ
                 MIN_OPEN_SEGMENTS_PER_SHARD, Integer.MAX_VALUE);
     }
 
-    private static List<LogEnvironment> ofShards(NodeEnvironment environment, Disk disk, List<? extends Shard> shards,
+    private static List<LogEnvironment> ofShards(NodeEnvironment environment, Disk disk,
+            List<? extends Shard> shards,
             int maxOpenSegments, ProducerBudget producers, Path anyDirectory) {
         Map<Path, ReadThreads> threads = new ConcurrentHashMap<>();
         AtomicInteger count = new AtomicInteger();

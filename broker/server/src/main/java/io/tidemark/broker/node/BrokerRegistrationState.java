@@ -101,7 +101,7 @@ final class BrokerRegistrationState implements SessionListener {
     @Override
     public void onFenced(long brokerEpoch) {
         LOG.warn(
-                "The broker was fenced, with epoch {}: the controllers did not receive its heartbeats in time",
+                "The broker was fenced, with epoch {}: its heartbeats were late, or a shard was stuck",
                 brokerEpoch);
     }
 

@@ -1,6 +1,5 @@
 package io.tidemark.controller.call;
 
-import io.tidemark.controller.call.StallReport;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;

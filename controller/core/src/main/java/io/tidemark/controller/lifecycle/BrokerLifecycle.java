@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
@@ -51,14 +52,15 @@ public final class BrokerLifecycle implements ControllerActivationListener {
      * @param config the configuration of the controller's node
      * @param port probes the ports of brokers that may be gone
      * @param former the last contact with the previous active controller
+     * @param starvationMs how long the threads of this machine may have to wait for a processor
      */
     public BrokerLifecycle(Shard shard, Clock clock, NodeConfig config, QuorumController controller,
-            PortProbe port, FormerController former) {
+            PortProbe port, FormerController former, IntSupplier starvationMs) {
         this.shard = shard;
         this.controller = controller;
         int sessionMs = config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
         BrokerPatience patience = new BrokerPatience(clock, sessionMs,
-                config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS));
+                config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS), starvationMs);
         tracker = new BrokerHeartbeatTracker(
                 TimeUnit.MILLISECONDS.toNanos(sessionMs),
                 TimeUnit.MILLISECONDS.toNanos(Fencing.SUSPICION_MS),

@@ -5,6 +5,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.DelayAllowance;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /**
  * How much longer than its session a broker may be silent or stalled, judged by its recent past: heartbeats that came late
@@ -41,9 +42,12 @@ final class BrokerPatience {
     private final Clock clock;
     private final long sessionMs;
     private final long intervalMs;
+    private final IntSupplier starvationMs;
     private final Map<Integer, Past> pasts = new HashMap<>();
 
-    BrokerPatience(Clock clock, long sessionMs, long intervalMs) {
+    /** @param starvationMs of this machine; it delays the heartbeats of all brokers, which may also share it */
+    BrokerPatience(Clock clock, long sessionMs, long intervalMs, IntSupplier starvationMs) {
+        this.starvationMs = starvationMs;
         this.clock = clock;
         this.sessionMs = sessionMs;
         this.intervalMs = intervalMs;
@@ -81,10 +85,10 @@ final class BrokerPatience {
     /** Returns the time that is added to a broker's session. A single return is no flapping. */
     long extraMs(int brokerId) {
         Past past = pasts.get(brokerId);
-        if (past == null)
-            return 0;
-        long busyMs = Math.max(0, intervalMs + past.lateness.allowanceMs() - sessionMs);
-        long flappingMs = Math.max(0, past.returns - 1) * sessionMs / 2;
+        // A heartbeat needs a thread of the broker and one of this controller.
+        long lateMs = Math.max(2L * starvationMs.getAsInt(), past == null ? 0 : past.lateness.allowanceMs());
+        long busyMs = Math.max(0, intervalMs + lateMs - sessionMs);
+        long flappingMs = past == null ? 0 : Math.max(0, past.returns - 1) * sessionMs / 2;
         return Math.min(busyMs + flappingMs, Math.max(0, MAX_SESSION_MS - sessionMs));
     }
 

@@ -241,7 +241,7 @@ public final class ControllerNode implements AutoCloseable {
         Clock clock = env.clock();
         SlowDiskReports disks = new SlowDiskReports(clock, env.slowDisks());
         BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), clock, config, active,
-                new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos);
+                new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos, raft::starvationMs);
         QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
                 identity, others);
         HelloHandler hellos = new HelloHandler(identity, () -> exchange.votersOr(admission.voters()));

@@ -103,6 +103,11 @@ final class QuorumSlowness {
         return (int) Math.min(2 * lag.lagMs(), maxLagMs);
     }
 
+    /** The extension for a machine on which threads have to wait for a processor. */
+    int starvationMs() {
+        return starvation.allowanceMs();
+    }
+
     /** The extension that the measurements so far give to a thread or a leader that seems to hang. */
     int measuredExtensionMs() {
         return Math.max(lagExtensionMs(), Math.max(starvation.allowanceMs(), silences.allowanceMs()));

@@ -206,6 +206,11 @@ public final class RaftNode implements AutoCloseable {
         return order.isFormerLeader(nodeId) ? timers.lastContactNanos() : OptionalLong.empty();
     }
 
+    /** How long a thread of this machine may be kept from its work by others; 0 on a calm one. Safe on any thread. */
+    public int starvationMs() {
+        return timers.slowness().starvationMs();
+    }
+
     /** The voters and their progress. */
     public QuorumMembers members() {
         return members;

@@ -26,11 +26,13 @@ final class LifecycleFixture {
 
     private final ControllerFixture controllers = new ControllerFixture();
     private final ScriptedPorts ports = new ScriptedPorts(controllers.shard);
+    int starvationMs;
     private int formerController = -1;
     private long formerHeardNanos;
     private final BrokerLifecycle lifecycle = new BrokerLifecycle(controllers.shard,
             controllers.scheduler.clock(), controllers.config, controllers.controller, ports,
-            node -> node == formerController ? OptionalLong.of(formerHeardNanos) : OptionalLong.empty());
+            node -> node == formerController ? OptionalLong.of(formerHeardNanos) : OptionalLong.empty(),
+            () -> starvationMs);
     private int term;
 
     LifecycleFixture() {

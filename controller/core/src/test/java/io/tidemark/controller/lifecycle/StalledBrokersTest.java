@@ -183,4 +183,10 @@ class StalledBrokersTest {
         brokers.getFirst().kill();
         assertThat(fixture.msUntilFenced(1)).isLessThan(100);
     }
+
+    @Test
+    void starvedControllerExtendsAllSessions() {
+        fixture.starvationMs = 2_000;
+        assertThat(hangsUntilFenced()).isBetween(4_250L, 4_600L);
+    }
 }

@@ -2,7 +2,7 @@ package io.tidemark.broker.group.lag;
 
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
-import io.tidemark.common.metrics.ShardSlices;
+import io.tidemark.common.metrics.SourceWaits;
 import io.tidemark.replication.record.NextRecordTime;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +39,7 @@ final class RecordSearches {
                 results.computeIfAbsent(on, _ -> new CompletableFuture<>())::complete)::run));
         Map<TopicPartition, List<NextRecordTime>> times = new HashMap<>();
         for (var each : results.entrySet())
-            ShardSlices.await(each.getKey().shard(), each.getValue()).forEach((search, time) -> times
+            SourceWaits.await(each.getValue(), each.getKey().shard()).forEach((search, time) -> times
                     .computeIfAbsent(search.partition().topicPartition(), _ -> new ArrayList<>()).add(time));
         return times;
     }

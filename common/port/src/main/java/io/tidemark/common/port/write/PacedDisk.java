@@ -171,5 +171,7 @@ public final class PacedDisk implements Disk {
     }
 
     @Override
-    public boolean isNameCached(Path path) { return disk.isNameCached(path); }
+    public boolean isNameCached(Path path) {
+        return disk.isNameCached(path);
+    }
 }

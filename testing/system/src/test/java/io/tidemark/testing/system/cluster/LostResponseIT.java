@@ -57,7 +57,8 @@ class LostResponseIT {
         int proxyPort = FreePorts.take(1).getFirst();
         try (TidemarkCluster cluster = TidemarkCluster.create(directory,
                 node -> directory.resolve("node-" + node).resolve("data"), LAUNCHER, NODES,
-                node -> node == 1 ? "advertised.listeners=PLAINTEXT://127.0.0.1:" + proxyPort : "");
+                node -> "auto.leader.rebalance.enable=false\n"
+                        + (node == 1 ? "advertised.listeners=PLAINTEXT://127.0.0.1:" + proxyPort : ""));
                 HoldingProxy proxy = new HoldingProxy(proxyPort, cluster.clientPort(1), CLIENT)) {
             cluster.startAll();
             Map<String, Object> servers = Map.of("bootstrap.servers", "127.0.0.1:" + cluster.clientPort(2));

@@ -231,6 +231,11 @@ public final class IsrTracker {
         followers.resetTimes(context.nowMs());
     }
 
+    /** As {@link SilenceAllowance#timerFired}. */
+    public void timerFired(long lateMs) {
+        context.silence().timerFired(lateMs, context.nowMs());
+    }
+
     /** Returns whether this leader has probably been replaced. Called while a produce request waits. */
     public boolean checkStale() {
         boolean hasIsrAll = local.log().highWatermark() == local.log().logEndOffset();

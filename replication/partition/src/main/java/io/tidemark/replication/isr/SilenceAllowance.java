@@ -12,6 +12,12 @@ final class SilenceAllowance {
     /** A member may take this many times as long for a fetch as any has recently. */
     private static final int SLOWDOWN = 8;
 
+    /** A timer may be this late on a machine that is busy, but not starved. */
+    private static final long BUSY_LAG_MS = 10;
+
+    /** A timer waits for a processor once, and a fetch about this many times. */
+    private static final int WAITS_PER_FETCH = 6;
+
     private final ReplicationLimits limits;
     private final IntLongHashMap activeUntilMs = new IntLongHashMap();
     private long slowestFetchMs;
@@ -32,6 +38,12 @@ final class SilenceAllowance {
             return;
         slowestFetchMs = tookMs;
         slowestExpiryMs = nowMs + limits.stallMs();
+    }
+
+    /** Records how late a timer of the shard was. That shows a starved machine before any slow fetch has ended. */
+    void timerFired(long lateMs, long nowMs) {
+        if (lateMs > BUSY_LAG_MS)
+            acknowledged(WAITS_PER_FETCH * (lateMs - BUSY_LAG_MS), nowMs);
     }
 
     /** @param isNewPartition whether it has its first leader, so that followers may still be creating their logs */

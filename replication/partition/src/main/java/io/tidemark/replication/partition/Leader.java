@@ -402,6 +402,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private void onTimer(long lateMs) {
         if (lateMs > context.limits().quickLagMs() / STALL_DIVISOR || local.writes().isBlocked())
             isr.stalled();
+        else
+            isr.timerFired(lateMs);
         produces.expire(context.nowMs());
         deletes.expire(context.nowMs(), lowWatermark());
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.

@@ -108,4 +108,18 @@ class SlowDiskTest implements DirectoryWrites {
         it.isLedByAnother = true;
         assertThat(it.produce(acks).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
+
+    @Test
+    void lateTimerGivesASilentFollowerMoreTime() {
+        it.lead(2, 1, 2);
+        it.followerFetches(2, 0, 2);
+        new TestWrite(it.partition, ProduceRequest.ALL, 100).admit(it);
+        it.shard.pause();
+        it.passMs(540);
+        it.shard.resume();
+        it.passMs(800);
+        assertThat(it.proposed).isEmpty();
+        it.passMs(300);
+        assertThat(it.proposed).hasSize(1);
+    }
 }

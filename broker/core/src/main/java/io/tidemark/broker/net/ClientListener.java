@@ -106,8 +106,7 @@ public final class ClientListener implements AutoCloseable {
                         init(channel, Objects.requireNonNull(context));
                     }
                 })
-                .register()
-                .awaitUninterruptibly();
+                .register().awaitUninterruptibly();
         if (!registered.isSuccess())
             throw cannotBeOpened(registered.cause());
         listening = registered.channel();

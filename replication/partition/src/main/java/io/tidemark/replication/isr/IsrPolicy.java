@@ -79,6 +79,9 @@ final class IsrPolicy {
      * small that distance looks like slowness; then the lag must be longer than two round trips can explain.
      */
     void findSlowMembers(BrokerIds isr, long isrCaughtUpMs, long nowMs) {
+        // If this disk limits the writers too, they would gain nothing without a follower that waits for its own.
+        if (Double.isFinite(local.writes().bytesPerMs()))
+            return;
         long lagMs = context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2);
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress follower = followers.get(i);

@@ -2,6 +2,7 @@ package io.tidemark.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
@@ -185,6 +186,18 @@ class IsrUnderLoadTest {
     @Test
     void followerThatIsHalfAsFastAsAnotherStays() {
         saturateFor15Seconds(200, MIB);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void slowFollowerStaysWhileTheLeadersDiskLimitsTheWritersToo() {
+        it.store.directories().getFirst().paceBy(new DirectoryWrites() {
+            @Override
+            public double bytesPerMs() {
+                return 10_000;
+            }
+        });
+        saturateFor15Seconds(10, MIB);
         assertThat(it.proposed).isEmpty();
     }
 

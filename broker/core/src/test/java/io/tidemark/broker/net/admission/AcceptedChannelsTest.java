@@ -1,0 +1,75 @@
+package io.tidemark.broker.net.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.tidemark.broker.net.ClientListener;
+import io.tidemark.common.port.ShardGroup;
+import io.tidemark.sim.FailingFaultHandler;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class AcceptedChannelsTest {
+    private static final int GREETING = 7;
+
+    private final ShardGroup acceptor = ShardGroup.start("acceptor", 1, new FailingFaultHandler());
+    private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
+    private final AcceptedChannels accepted = new AcceptedChannels();
+    private final Semaphore mayContinue = new Semaphore(0);
+    private final Channel listening = new ServerBootstrap().group(acceptor.eventLoops(), shards.eventLoops())
+            .channel(ClientListener.serverChannel()).handler(accepted)
+            .childHandler(new ChannelInitializer<>() {
+                @Override
+                protected void initChannel(Channel channel) {
+                    Future<?> _ = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {GREETING}));
+                }
+            }).bind(InetAddress.getLoopbackAddress(), 0).syncUninterruptibly().channel();
+
+    @AfterEach
+    void close() throws InterruptedException {
+        mayContinue.release();
+        ShardGroup.closeTogether(List.of(acceptor, shards), 10_000);
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = new Socket();
+        socket.setSoTimeout(20_000);
+        socket.connect(listening.localAddress());
+        return socket;
+    }
+
+    private int firstByteOfNewConnection() throws IOException {
+        try (Socket socket = connect()) {
+            return socket.getInputStream().read();
+        }
+    }
+
+    @Test
+    void clientsOfAStuckShardAreSentAwayUntilItContinues() throws IOException {
+        try (Socket served = connect()) {
+            assertThat(served.getInputStream().read()).isEqualTo(GREETING);
+            shards.shard(0).execute(mayContinue::acquireUninterruptibly);
+            try (Socket unseen = connect()) {
+                acceptor.shard(0).execute(() -> accepted.suspend(_ -> true));
+                assertThat(served.getInputStream().read()).isEqualTo(-1);
+                assertThat(unseen.getInputStream().read()).isEqualTo(-1);
+            }
+        }
+        assertThat(firstByteOfNewConnection()).isEqualTo(-1);
+
+        mayContinue.release();
+        accepted.resume();
+        assertThat(firstByteOfNewConnection()).isEqualTo(GREETING);
+    }
+}

@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -98,14 +99,20 @@ class ReturningBrokerSweepsTest {
     }
 
     @Test
-    void aSmallImbalanceIsLeftAlone() {
+    void aSmallImbalanceIsLeftAloneOnlyIfConfigured() {
+        cluster.nodeConfig = NodeConfigs.of("leader.imbalance.per.broker.percentage=10");
         cluster.topic("a");
         for (int i = 0; i < 9; i++)
             cluster.partition("a", "1 2 3 / isr 1 2 3 / leader 1");
-        cluster.partition("a", "1 2 3 / isr 1 2 3 / leader 2"); // a tenth, and the default limit must be exceeded
+        cluster.partition("a", "1 2 3 / isr 1 2 3 / leader 2"); // a tenth, and the limit must be exceeded
         PreferredLeaderSweep sweep = new PreferredLeaderSweep();
         cluster.run(sweep);
         assertThat(sweep.moved()).isEqualTo(0);
+
+        cluster.nodeConfig = TestCluster.DEFAULTS;
+        sweep = new PreferredLeaderSweep();
+        cluster.run(sweep);
+        assertThat(sweep.moved()).isEqualTo(1);
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.apache.kafka.common.Uuid;
 final class TestCluster {
     static final NodeConfig DEFAULTS = NodeConfigs.of();
 
+    NodeConfig nodeConfig = DEFAULTS;
     ClusterImage image = ClusterImage.EMPTY;
     final Set<Integer> leaving = new HashSet<>();
     private final SeededRandomness random = new SeededRandomness(1);
@@ -43,7 +44,7 @@ final class TestCluster {
     }
 
     DecisionContext context() {
-        return new DecisionContext(0, random, DEFAULTS, leaving, StepSize.DEFAULT);
+        return new DecisionContext(0, random, nodeConfig, leaving, StepSize.DEFAULT);
     }
 
     long epoch(int broker) {

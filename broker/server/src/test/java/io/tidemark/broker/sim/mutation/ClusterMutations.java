@@ -79,7 +79,8 @@ public final class ClusterMutations {
 
     private static final List<Mutation> OF_OVERLOAD = List.of(
             new Mutation("under load, a leader holds no write back", OverloadScenario.Saturation.class, 0,
-                    "io.tidemark.replication.flow.WriteGate", "if (held.isEmpty() && mayPass(write))",
+                    "io.tidemark.replication.flow.WriteGate",
+                    "if (held.isEmpty() && hasDiskRoom() && mayPass(write))",
                     "if (true)"),
             new Mutation("under load, a follower is caught up only if one fetch copies all that it lacks",
                     OverloadScenario.Saturation.class, 0, ISR + "ReplicaProgress",

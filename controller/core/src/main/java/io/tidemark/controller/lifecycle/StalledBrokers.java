@@ -47,7 +47,7 @@ final class StalledBrokers {
     private final BrokerSweeps sweeps;
     private final Fencing fencing;
     private final BrokerPatience patience;
-    private final Map<Integer, BrokerCondition> conditions = new HashMap<>();
+    private final Map<Integer, ReportedCondition> conditions = new HashMap<>();
     private final Map<Integer, Comparison> swept = new HashMap<>();
 
     StalledBrokers(Clock clock, QuorumController controller, BrokerSweeps sweeps, Fencing fencing,
@@ -61,7 +61,7 @@ final class StalledBrokers {
 
     /** @param gapMs the time since the last heartbeat of the same session, or 0 */
     void onHeartbeat(BrokerImage broker, @Nullable StallReport report, long gapMs) {
-        BrokerCondition condition = BrokerCondition.of(report, clock.monotonicMs());
+        ReportedCondition condition = ReportedCondition.of(report, clock.monotonicMs());
         conditions.put(broker.id(), condition);
         patience.onHeartbeat(broker, gapMs, condition.isStalled());
         if (!needsSuccessors(broker.id(), condition))
@@ -78,16 +78,16 @@ final class StalledBrokers {
     }
 
     boolean isStuck(int brokerId) {
-        BrokerCondition condition = conditions.get(brokerId);
+        ReportedCondition condition = conditions.get(brokerId);
         return condition != null && condition.report().getStuckMs() > 0;
     }
 
     boolean isStalled(int brokerId) {
-        BrokerCondition condition = conditions.get(brokerId);
+        ReportedCondition condition = conditions.get(brokerId);
         return condition != null && condition.isStalled();
     }
 
-    private boolean needsSuccessors(int brokerId, BrokerCondition condition) {
+    private boolean needsSuccessors(int brokerId, ReportedCondition condition) {
         return (condition.report().getStuckMs() > 0 || condition.report().getTopicsCount() > 0)
                 && isUnfenced(brokerId);
     }
@@ -97,13 +97,13 @@ final class StalledBrokers {
         return broker != null && !broker.isFenced();
     }
 
-    private Set<Integer> brokers(Predicate<BrokerCondition> which) {
+    private Set<Integer> brokers(Predicate<ReportedCondition> which) {
         return conditions.entrySet().stream()
                 .filter(each -> which.test(each.getValue()) && isUnfenced(each.getKey()))
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
-    private void compare(BrokerImage broker, BrokerCondition stalled) {
+    private void compare(BrokerImage broker, ReportedCondition stalled) {
         Successors successors = new Successors(brokers(each -> each.hasWorkedDuring(stalled)),
                 brokers(each -> each.isBetterThan(stalled)), stalled.stalledMs() >= LASTING_MS);
         Comparison comparison = new Comparison(successors,
@@ -121,7 +121,7 @@ final class StalledBrokers {
         });
     }
 
-    private void onSwept(BrokerImage broker, BrokerCondition stalled, Comparison comparison,
+    private void onSwept(BrokerImage broker, ReportedCondition stalled, Comparison comparison,
             StalledBrokerSweep sweep) {
         if (sweep.moved() > 0) {
             patience.onReplaced(broker.id());

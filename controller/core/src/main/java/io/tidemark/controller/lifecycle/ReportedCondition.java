@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param atMs when it arrived, by the monotonic clock
  */
-record BrokerCondition(StallReport report, long atMs) {
+record ReportedCondition(StallReport report, long atMs) {
     /** Another broker is doing better only if the stall is this many times as long as its own recent delays. */
     static final int BETTER_FACTOR = 4;
 
     /** A broker of an older release sends heartbeats only while its shards work, so each counts as a probe. */
-    static BrokerCondition of(@Nullable StallReport report, long nowMs) {
-        return new BrokerCondition(
+    static ReportedCondition of(@Nullable StallReport report, long nowMs) {
+        return new ReportedCondition(
                 report == null ? StallReport.newBuilder().setProbeAgeMs(0).build() : report, nowMs);
     }
 
@@ -30,12 +30,12 @@ record BrokerCondition(StallReport report, long atMs) {
      * Returns whether this broker has written to its disks in the second half of another one's stall. Without a probe, an
      * idle follower on a hung disk would look healthy.
      */
-    boolean hasWorkedDuring(BrokerCondition stalled) {
+    boolean hasWorkedDuring(ReportedCondition stalled) {
         return !isStalled() && report.hasProbeAgeMs()
                 && atMs - report.getProbeAgeMs() >= stalled.atMs - stalled.stalledMs() / 2;
     }
 
-    boolean isBetterThan(BrokerCondition stalled) {
+    boolean isBetterThan(ReportedCondition stalled) {
         return hasWorkedDuring(stalled) && report.getRecentDelayMs() < stalled.stalledMs() / BETTER_FACTOR;
     }
 }

@@ -33,7 +33,7 @@ class KafkaDefaultsTest {
     /** The keys whose defaults differ on purpose; a new one must be added here and on the reference page. */
     private static final List<String> DEVIATIONS = List.of("broker.heartbeat.interval.ms", "broker.id",
             "broker.session.timeout.ms", "controller.listener.names", "group.consumer.assignment.interval.ms",
-            "group.share.assignment.interval.ms",
+            "group.share.assignment.interval.ms", "leader.imbalance.check.interval.seconds",
             "listener.security.protocol.map",
             "listeners",
             "controller.quorum.election.backoff.max.ms", "controller.quorum.election.timeout.ms",

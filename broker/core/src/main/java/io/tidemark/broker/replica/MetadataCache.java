@@ -23,6 +23,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     private final Set<TopicIdPartition> staleLeaders = ConcurrentHashMap.newKeySet();
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile TopicSettings settings;
+    private volatile long stuckMs;
 
     /** @param contact tracks the responses of the controllers, or null */
     public MetadataCache(NodeConfig node, @Nullable ControllerContact contact) {
@@ -68,6 +69,15 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     @Override
     public boolean mayLackElections() {
         return contact != null && contact.isSessionHalfOver();
+    }
+
+    /** Records for how long a shard has been stuck, and so has not applied this metadata; 0 if none is. */
+    public void reportStuckShard(long ms) {
+        stuckMs = ms;
+    }
+
+    public long stuckMs() {
+        return stuckMs;
     }
 
     /** Returns for how many milliseconds the controllers have not answered; -1 if they never did. */

@@ -63,6 +63,7 @@ final class StallMonitor implements StallSource {
     public @Nullable StallReport report() {
         StallReport.Builder report = StallReport.newBuilder().setStuckMs(shards.check());
         delays.observe(report.getStuckMs());
+        images.reportStuckShard(report.getStuckMs());
         if (undrained.get() > 0)
             return null;
         addStalledDirectory(report);

@@ -54,7 +54,8 @@ public final class OwnStatus {
     private Readiness readiness(ClusterImage image) {
         BrokerImage self = image.brokers().broker(config.nodeId());
         return new Readiness(isStopping.getAsBoolean(), self != null && !self.isFenced(),
-                images.controllerSilentMs(), config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS),
+                images.stuckMs(), images.controllerSilentMs(),
+                config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS),
                 catchingUp.get());
     }
 }

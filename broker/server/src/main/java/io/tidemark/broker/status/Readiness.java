@@ -9,11 +9,13 @@ import java.util.List;
  *
  * @param isStopping whether the node's process is being stopped
  * @param isUnfenced whether the node's newest metadata shows its broker registered and not fenced
+ * @param stuckMs for how long a shard has been stuck; a broker without a better successor is not fenced for that
  * @param controllerSilentMs milliseconds since the active controller last answered; {@link #NEVER} if it never did
  * @param sessionTimeoutMs the time after which the controllers fence a silent broker
  * @param catchingUp a sentence for each part of the node that has not caught up since the start
  */
-record Readiness(boolean isStopping, boolean isUnfenced, long controllerSilentMs, long sessionTimeoutMs,
+record Readiness(boolean isStopping, boolean isUnfenced, long stuckMs, long controllerSilentMs,
+        long sessionTimeoutMs,
         List<String> catchingUp) {
     static final long NEVER = -1;
 
@@ -28,6 +30,8 @@ record Readiness(boolean isStopping, boolean isUnfenced, long controllerSilentMs
             reasons.add("The node is shutting down.");
         if (!isUnfenced)
             reasons.add("The broker is fenced, so clients are directed to other brokers.");
+        if (stuckMs > sessionTimeoutMs)
+            reasons.add("A shard has been stuck for " + stuckMs + " ms; the node's log says where.");
         if (controllerSilentMs == NEVER)
             reasons.add("No active controller has responded yet.");
         else if (controllerSilentMs > sessionTimeoutMs)

@@ -52,7 +52,7 @@ class StuckShardTest {
     }
 
     @Test
-    void aBrokerIsFencedWhileAnyOfItsShardsIsStuck() throws Exception {
+    void aBrokerIsNotReadyWhileAnyOfItsShardsIsStuck() throws Exception {
         Node node = newNode();
         try {
             node.start();

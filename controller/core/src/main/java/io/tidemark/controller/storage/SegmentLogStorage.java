@@ -263,7 +263,7 @@ public final class SegmentLogStorage implements LogStorage {
             if (!(outcome instanceof AppendOutcome.Appended))
                 throw new IllegalArgumentException("the log rejected them: " + outcome);
             current.log().write();
-            return current.log().flushing().prepareRecords();
+            return current.log().flushing().prepare();
         } finally {
             lock.unlock();
         }

@@ -114,9 +114,9 @@ class SlowQuorumTest {
         });
     }
 
-    /** Two are for the term with the vote, one is for JRaft's first entry, and one for the epoch barrier. */
+    /** Two are for the term with the vote, three for JRaft's first entry, and one for the epoch barrier. */
     @Test
-    void aTermCostsEachVoterFourFsyncs() throws Exception {
+    void aTermCostsEachVoterSixFsyncs() throws Exception {
         Site dead = start(3);
         int term = dead.controller().activeEpoch();
         for (Site site : sites) {
@@ -126,7 +126,7 @@ class SlowQuorumTest {
         kill(dead);
         int terms = active().controller().activeEpoch() - term;
         assertThat(terms).isBetween(1, 2);
-        assertThat(sites).allSatisfy(each -> assertThat(each.volume().syncs).hasValueBetween(4, 4 * terms));
+        assertThat(sites).allSatisfy(each -> assertThat(each.volume().syncs).hasValueBetween(6, 6 * terms));
     }
 
     @Test

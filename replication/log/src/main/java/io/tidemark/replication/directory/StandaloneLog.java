@@ -180,8 +180,6 @@ public final class StandaloneLog implements AutoCloseable {
                     "log start " + offset + " above log end " + log.logEndOffset());
         if (offset <= checkpoint.logStartOffset())
             return;
-        if (log.recoveryPoint() < log.logEndOffset())
-            log.flush();
         write(new StandaloneCheckpoint(offset, log.recoveryPoint(), false));
     }
 

@@ -90,20 +90,6 @@ public final class LogFlushing {
     }
 
     /**
-     * As {@link #prepare}, but saves the two fsyncs of the leader epoch file if nothing else needs them. The records
-     * become durable, while the recovery point stays, so that recovery reads their epochs from the batches.
-     */
-    public LogFlush prepareRecords() {
-        return availability.onDisk(() -> {
-            appender.write();
-            if (hasClosedUnflushed() || !unsynced.hasOnlyEpochs())
-                return flushOfAll();
-            return new LogFlush(files, List.of(), segments.active().openLog(true).retain(),
-                    unsynced.beginFlushOfRecords(), null, offsets.recoveryPoint(), producers.states());
-        });
-    }
-
-    /**
      * Includes a segment that was closed exactly at the recovery point: its records are on disk, but its indexes were
      * completed later, when it was closed.
      */

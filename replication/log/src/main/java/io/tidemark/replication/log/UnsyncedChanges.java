@@ -134,17 +134,6 @@ final class UnsyncedChanges {
         return covered;
     }
 
-    /** Whether the leader epochs are the only change. */
-    boolean hasOnlyEpochs() {
-        return !areEpochsOnDisk() && !hasDirectoryChanged && !hasSnapshots();
-    }
-
-    /** Begins a flush that covers none of the changes. */
-    Covered beginFlushOfRecords() {
-        isFlushing = true;
-        return new Covered(List.of(), null, false, truncations);
-    }
-
     void cancelFlush() {
         hasDirectoryChanged = true;
         isFlushing = false;

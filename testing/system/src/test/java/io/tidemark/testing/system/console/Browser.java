@@ -157,6 +157,10 @@ final class Browser implements AutoCloseable {
         if (text().contains("This node does not answer. The change")
                 && readLog().removeIf(each -> each.contains("net::ERR_NETWORK_CHANGED")))
             script("window.lastClicked.click()");
+        else if (text().contains("This node does not answer, so")
+                && readLog()
+                        .removeIf(each -> each.contains("?q=") && each.contains("net::ERR_NETWORK_CHANGED")))
+            script("document.activeElement.dispatchEvent(new Event('input', {bubbles: true}))");
     }
 
     private List<String> readLog() {

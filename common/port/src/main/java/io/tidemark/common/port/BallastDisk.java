@@ -151,16 +151,9 @@ public final class BallastDisk implements Disk {
     }
 
     /** A file that is written. The positions of the buffers tell what is left to write after a failure. */
-    private final class BallastedFile implements DiskFile {
-        private final DiskFile file;
-
+    private final class BallastedFile extends ForwardingDiskFile {
         BallastedFile(DiskFile file) {
-            this.file = file;
-        }
-
-        @Override
-        public DiskFile source() {
-            return file.source();
+            super(file);
         }
 
         @Override
@@ -177,56 +170,6 @@ public final class BallastDisk implements Disk {
         public void overwrite(ByteBuffer source, long position) throws IOException {
             int start = source.position();
             completeStep(() -> file.overwrite(source, position + source.position() - start));
-        }
-
-        @Override
-        public long size() throws IOException {
-            return file.size();
-        }
-
-        @Override
-        public int read(ByteBuffer target, long position) throws IOException {
-            return file.read(target, position);
-        }
-
-        @Override
-        public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
-            return file.transferTo(position, count, target);
-        }
-
-        @Override
-        public void truncate(long size) throws IOException {
-            file.truncate(size);
-        }
-
-        @Override
-        public void force() throws IOException {
-            file.force();
-        }
-
-        @Override
-        public void writeBack(long position, long length) throws IOException {
-            file.writeBack(position, length);
-        }
-
-        @Override
-        public long cachedBytes(long position, long length) throws IOException {
-            return file.cachedBytes(position, length);
-        }
-
-        @Override
-        public void evict(long position, long length) throws IOException {
-            file.evict(position, length);
-        }
-
-        @Override
-        public void disableReadAhead() throws IOException {
-            file.disableReadAhead();
-        }
-
-        @Override
-        public void close() throws IOException {
-            file.close();
         }
     }
 

@@ -1,5 +1,9 @@
 package io.tidemark.replication.directory;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
@@ -28,6 +32,9 @@ final class LogDirectories {
 
     /** The errors of directories that could not be opened. */
     private final List<IOException> unopened = new ArrayList<>();
+
+    /** The directory of each log that a thread is creating. */
+    private final AtomicReference<List<LogDirectory>> reserved = new AtomicReference<>(List.of());
 
     /** Whether the broker's epoch is recorded in the directories. */
     private volatile boolean isEpochRecorded;
@@ -82,9 +89,29 @@ final class LogDirectories {
         return open.isEmpty() ? online : open;
     }
 
-    /** Returns the usable directory with the fewest logs; throws {@link LogOfflineException} if none is online. */
-    LogDirectory withFewestLogs() {
-        return usable().stream().min(Comparator.comparingInt(LogDirectory::logCount))
+    /**
+     * Chooses the directory of a new log: the preferred one if it is usable, or else the one with the fewest logs. The log
+     * counts for it until {@link #release}, since several threads create the logs of a topic at the same time.
+     *
+     * @throws LogOfflineException if no directory is online
+     */
+    LogDirectory reserve(@Nullable LogDirectory preferred) {
+        return reserved.updateAndGet(others -> Stream.concat(others.stream(), Stream.of(choose(preferred, others))).toList()).getLast();
+    }
+
+    void release(LogDirectory directory) {
+        reserved.updateAndGet(all -> {
+            List<LogDirectory> others = new ArrayList<>(all);
+            others.remove(directory);
+            return others;
+        });
+    }
+
+    private LogDirectory choose(@Nullable LogDirectory preferred, List<LogDirectory> reservations) {
+        List<LogDirectory> usable = usable();
+        if (preferred != null && usable.contains(preferred))
+            return preferred;
+        return usable.stream().min(Comparator.comparingInt(each -> each.logCount() + Collections.frequency(reservations, each)))
                 .orElseThrow(() -> new LogOfflineException(opened.keySet().iterator().next(),
                         new IOException("all log directories are offline")));
     }

@@ -245,8 +245,7 @@ public final class LogStore implements AutoCloseable {
         PartitionLog existing = existing(partition, topicId);
         if (existing != null)
             return existing;
-        LogDirectory directory = preferred != null && directories.usable().contains(preferred) ? preferred
-                : directories.withFewestLogs();
+        LogDirectory directory = directories.reserve(preferred);
         try {
             directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
             PartitionLog log = new LogDirectoryLoader(setup, directory).create(partition, topicId);
@@ -255,6 +254,8 @@ public final class LogStore implements AutoCloseable {
         } catch (IOException e) {
             directory.fail(e);
             throw new LogOfflineException(directory.path(), e);
+        } finally {
+            directories.release(directory);
         }
     }
 

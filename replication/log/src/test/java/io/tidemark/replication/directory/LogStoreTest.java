@@ -72,6 +72,19 @@ class LogStoreTest {
     }
 
     @Test
+    void aLogThatIsStillBeingCreatedCountsForItsDirectory() throws Exception {
+        List<LogStore> stores = new ArrayList<>();
+        disk = before("createDirectories", "slow-0",
+                () -> stores.getFirst().create(new TopicPartition("quick", 0), TOPIC_ID));
+        owner = environment();
+        try (LogStore store = open("a", "b")) {
+            stores.add(store);
+            store.create(new TopicPartition("slow", 0), TOPIC_ID);
+            assertThat(store.directories()).extracting(LogDirectory::logCount).containsExactly(1, 1);
+        }
+    }
+
+    @Test
     void theNextStartFindsACleanShutdownWithItsBrokerEpochOnce() throws Exception {
         LogStore store = open("a");
         PartitionLog log = store.create(new TopicPartition("t", 0), TOPIC_ID);
@@ -169,10 +182,15 @@ class LogStoreTest {
 
     /** Runs something in the moment in which a checkpoint of the log start offsets is written. */
     private static Disk duringLogStartCheckpoint(Runnable what) {
+        return before("rename", OffsetCheckpoint.LOG_START_OFFSETS, what);
+    }
+
+    /** Runs something before each operation whose last argument contains a name. */
+    private static Disk before(String operation, String name, Runnable what) {
         return (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class},
                 (_, method, arguments) -> {
-                    if (method.getName().equals("rename")
-                            && arguments[1].toString().endsWith(OffsetCheckpoint.LOG_START_OFFSETS))
+                    if (method.getName().equals(operation)
+                            && arguments[arguments.length - 1].toString().contains(name))
                         what.run();
                     try {
                         return method.invoke(OsDisk.INSTANCE, arguments);

@@ -52,21 +52,24 @@ final class DiskProbe {
         isRunning = true;
         nextMs = begunMs + MIN_INTERVAL_MS;
         thread.execute(() -> {
-            directories.forEach(this::probe);
-            lastBegunMs = OptionalLong.of(begunMs);
+            if (directories.stream().allMatch(this::probe))
+                lastBegunMs = OptionalLong.of(begunMs);
             isRunning = false;
         });
     }
 
-    /** Returns when the last complete probe began. */
+    /** Returns when the last successful probe began. */
     OptionalLong lastBegunMs() {
         return lastBegunMs;
     }
 
-    /** A disk that has failed or is full does not hang, and the controllers learn of it in other ways. */
-    private void probe(LogDirectory directory) {
+    /**
+     * Returns false after an error. A directory that is known to be offline or full is skipped: it does not hang, and the
+     * controllers learn of it in other ways.
+     */
+    private boolean probe(LogDirectory directory) {
         if (directory.failure() != null || directory.space().room() != Room.FOR_ALL)
-            return;
+            return true;
         long begunMs = clock.monotonicMs();
         Path path = directory.path().resolve(FILE_NAME);
         try (DiskFile file = disk.open(path, Disk.Mode.APPEND)) {
@@ -75,7 +78,9 @@ final class DiskProbe {
             disk.delete(path);
         } catch (IOException e) {
             LOG.debug("Failed to probe {}: {}", directory.path(), e.toString());
+            return false;
         }
         onDelay.accept(clock.monotonicMs() - begunMs);
+        return true;
     }
 }

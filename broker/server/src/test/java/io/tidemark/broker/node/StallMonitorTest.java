@@ -1,0 +1,85 @@
+package io.tidemark.broker.node;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.sim.FailingFaultHandler;
+import java.util.List;
+import io.tidemark.broker.api.cluster.LogLevels;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.config.NodeConfigs;
+import java.nio.file.Path;
+import io.tidemark.sim.SeededRandomness;
+import java.util.concurrent.Semaphore;
+import io.tidemark.common.port.ShardGroup;
+import io.tidemark.sim.SimulatedClock;
+import io.tidemark.sim.SimulatedDisk;
+import io.tidemark.common.port.StopRequest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+@Timeout(30)
+class StallMonitorTest {
+    private static final int SELF = 1;
+    private static final long EPOCH = 5;
+
+    private final FailingFaultHandler faults = new FailingFaultHandler();
+    private final ShardGroup shards = ShardGroup.start(1, faults);
+    private final SimulatedClock clock = new SimulatedClock();
+    private final StuckShardDetector detector = new StuckShardDetector(shards.all(), clock, _ -> 0);
+    private final MetadataCache images = new MetadataCache(NodeConfigs.of("process.roles=broker", "node.id=" + SELF,
+            "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
+            "controller.listener.names=CONTROLLER"), null);
+    private final Semaphore mayContinue = new Semaphore(0);
+    private StallMonitor monitor;
+
+    @BeforeEach
+    void blockTheShardOfAServingBroker() throws Exception {
+        Disk disk = new SimulatedDisk(1);
+        monitor = new StallMonitor(new NodeEnvironment(disk, clock, new SeededRandomness(1), faults, LogLevels.NONE, "1.0", new StopRequest()),
+                detector, EmptyLogStores.open(disk, clock, Path.of("/data")), images, List.of());
+        apply(Events.registered(SELF, EPOCH));
+        apply(Events.unfenced(SELF, EPOCH));
+        Semaphore blocked = new Semaphore(0);
+        shards.shard(0).execute(() -> {
+            blocked.release();
+            mayContinue.acquireUninterruptibly();
+        });
+        blocked.acquire();
+    }
+
+    @AfterEach
+    void close() throws InterruptedException {
+        mayContinue.release();
+        assertThat(shards.close(10_000)).isTrue();
+    }
+
+    @Test
+    void aStuckBrokerKeepsReportingWhileItIsUnfenced() {
+        assertThat(monitor.report().getStuckMs()).isZero();
+        clock.advanceMs(20_000);
+        assertThat(monitor.report().getStuckMs()).isEqualTo(20_000);
+        assertThat(images.stuckMs()).isEqualTo(20_000);
+    }
+
+    @Test
+    void aFencedBrokerSendsNoHeartbeatUntilItsShardsHaveSeenTheFencing() throws InterruptedException {
+        apply(Events.fenced(SELF, EPOCH));
+        assertThat(monitor.report()).isNull();
+
+        Semaphore drained = new Semaphore(0);
+        detector.whenDrained(drained::release);
+        mayContinue.release();
+        drained.acquire();
+        assertThat(monitor.report().getStuckMs()).isZero();
+    }
+
+    private void apply(MetadataRecord event) {
+        ClusterDelta delta = images.get().replay(List.of(event), images.get().endOffset() + 1);
+        images.set(delta.after());
+        monitor.onDelta(delta);
+    }
+}

@@ -1,5 +1,8 @@
 package io.tidemark.testing.bench.against;
 
+import java.util.stream.Collectors;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.load.LoadTopic;
@@ -25,6 +28,7 @@ public final class BuildComparison {
     private static final int ROUNDS = Integer.getInteger("rounds", 4);
     private static final int WARM_UP_ROUNDS = Integer.getInteger("warm.rounds", 3);
     private static final double TURN_S = Integer.getInteger("turn.ms", 1_000) / 1e3;
+    private static final int LOG_DIRECTORIES = Integer.getInteger("directories", 1);
     private static final int NODES = 3;
     private static final String SETTINGS = LoadTopic.NODE_SETTINGS + TidemarkCluster.FEW_PARTITIONS;
 
@@ -70,7 +74,14 @@ public final class BuildComparison {
     }
 
     private static ServerCluster cluster(Path home, Path distribution) throws IOException {
-        return TidemarkCluster.create(home, distribution.resolve(EarlierBuilds.LAUNCHER), NODES, SETTINGS);
+        IntFunction<Path> data = node -> home.resolve("data-" + node);
+        return TidemarkCluster.create(home, data, distribution.resolve(EarlierBuilds.LAUNCHER), NODES,
+                node -> SETTINGS + logDirectories(data.apply(node)));
+    }
+
+    private static String logDirectories(Path first) {
+        return IntStream.range(0, LOG_DIRECTORIES).mapToObj(each -> each == 0 ? first.toString() : first + "." + each)
+                .collect(Collectors.joining(",", "log.dirs=", "\n"));
     }
 
     private void measure(ClusterComparison clusters, FullPageCache pageCache) throws Exception {

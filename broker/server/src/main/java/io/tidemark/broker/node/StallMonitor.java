@@ -10,7 +10,7 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.DelayAllowance;
+import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.StalledTopic;
 import io.tidemark.controller.client.StallSource;

@@ -2,7 +2,7 @@ package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.DelayAllowance;
+import io.tidemark.common.port.delay.DelayAllowance;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;

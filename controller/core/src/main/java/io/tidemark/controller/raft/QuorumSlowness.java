@@ -1,7 +1,8 @@
 package io.tidemark.controller.raft;
 
+import io.tidemark.common.port.delay.TimerLag;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.DelayAllowance;
+import io.tidemark.common.port.delay.DelayAllowance;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,18 +23,6 @@ final class QuorumSlowness {
     /** The time in which the extensions for silences and round trips halve, in milliseconds. */
     static final int HALF_LIFE_MS = 10_000;
 
-    /** The delay of a timer on a machine that is busy, but not starved: a few time slices, in milliseconds. */
-    private static final int BUSY_LAG_MS = 10;
-
-    /**
-     * A timer waits for a processor once. A leader that collects garbage or loads classes needs many time slices before
-     * its next heartbeat, and waits for each. This many are allowed for.
-     */
-    private static final int TIME_SLICES = 50;
-
-    /** Short, since the timers measure starvation all the time; in milliseconds. */
-    private static final int STARVATION_HALF_LIFE_MS = 2_000;
-
     private record LeaderMessage(long term, long atMs) {}
 
     private final Clock clock;
@@ -53,7 +42,7 @@ final class QuorumSlowness {
         this.clock = clock;
         this.usualSilenceMs = usualSilenceMs;
         maxLagMs = MAX_LAG_TIMEOUTS * elections.timeoutMs();
-        starvation = new DelayAllowance(clock, MAX_ALLOWANCE_MS, STARVATION_HALF_LIFE_MS);
+        starvation = new DelayAllowance(clock, MAX_ALLOWANCE_MS, TimerLag.STARVATION_HALF_LIFE_MS);
         silences = new DelayAllowance(clock, MAX_ALLOWANCE_MS, HALF_LIFE_MS);
         roundTrips = new DelayAllowance(clock, MAX_ALLOWANCE_MS, HALF_LIFE_MS);
     }
@@ -61,7 +50,7 @@ final class QuorumSlowness {
     /** Called when a timer has expired, with its delay in milliseconds. */
     void onTimerExpired(long lateMs) {
         lag.onExpired(lateMs);
-        starvation.observe(TIME_SLICES * (lag.frequentLagMs() - BUSY_LAG_MS));
+        starvation.observe(lag.starvationMs());
     }
 
     /** Called when a follower has answered a heartbeat. */

@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.google.protobuf.Message;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.DelayAllowance;
+import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.controller.rpc.RaftCallMonitor;
 
 /**

@@ -1,5 +1,6 @@
 package io.tidemark.controller.raft;
 
+import io.tidemark.common.port.delay.TimerLag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.sim.SimulatedClock;

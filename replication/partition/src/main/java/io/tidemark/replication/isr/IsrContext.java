@@ -22,7 +22,7 @@ public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, Clu
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
-                new SlowBrokers(limits), new SilenceAllowance(limits), new TransferTimes(limits),
+                new SlowBrokers(limits), new SilenceAllowance(clock, limits), new TransferTimes(limits),
                 new SharedWindow(shard, clock, limits));
     }
 

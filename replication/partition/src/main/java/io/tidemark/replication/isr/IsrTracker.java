@@ -232,8 +232,8 @@ public final class IsrTracker {
     }
 
     /** As {@link SilenceAllowance#timerFired}. */
-    public void timerFired(long lateMs) {
-        context.silence().timerFired(lateMs, context.nowMs());
+    public void timerFired(long lateMs, boolean isPause) {
+        context.silence().timerFired(lateMs, isPause, context.nowMs());
     }
 
     /** Returns whether this leader has probably been replaced. Called while a produce request waits. */

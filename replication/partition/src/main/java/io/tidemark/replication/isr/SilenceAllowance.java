@@ -1,30 +1,39 @@
 package io.tidemark.replication.isr;
 
+import io.tidemark.common.port.delay.DelayAllowance;
+import io.tidemark.common.port.delay.TimerLag;
+import io.tidemark.common.port.Clock;
 import com.carrotsearch.hppc.IntLongHashMap;
 import io.tidemark.replication.replica.ReplicationLimits;
 
 /**
  * How long a member may fetch nothing of a partition before it counts as silent. That is
  * {@link ReplicationLimits#quickLagMs}, and up to {@link ReplicationLimits#stallMs} if there is a sign that it is merely
- * busy. Owned by the shard; one entry for each broker.
+ * busy. On a starved machine these times stretch, up to the lag time. Owned by the shard; one entry for each broker.
  */
 final class SilenceAllowance {
     /** A member may take this many times as long for a fetch as any has recently. */
     private static final int SLOWDOWN = 8;
 
-    /** A timer may be this late on a machine that is busy, but not starved. */
-    private static final long BUSY_LAG_MS = 10;
+    /** One pause delays the timers of all partitions, so only one in this time counts towards starvation. */
+    private static final int SAMPLE_INTERVAL_MS = 100;
+
+    private static final int MAX_STARVATION_MS = 10_000;
 
     /** A timer waits for a processor once, and a fetch about this many times. */
     private static final int WAITS_PER_FETCH = 6;
 
     private final ReplicationLimits limits;
     private final IntLongHashMap activeUntilMs = new IntLongHashMap();
+    private final TimerLag timers = new TimerLag();
+    private final DelayAllowance starvation;
+    private long nextSampleMs = Long.MIN_VALUE;
     private long slowestFetchMs;
     private long slowestExpiryMs = Long.MIN_VALUE;
 
-    SilenceAllowance(ReplicationLimits limits) {
+    SilenceAllowance(Clock clock, ReplicationLimits limits) {
         this.limits = limits;
+        starvation = new DelayAllowance(clock, MAX_STARVATION_MS, TimerLag.STARVATION_HALF_LIFE_MS);
     }
 
     /** Records that a broker has fetched any partition of the shard. */
@@ -40,14 +49,28 @@ final class SilenceAllowance {
         slowestExpiryMs = nowMs + limits.stallMs();
     }
 
-    /** Records how late a timer of the shard was. That shows a starved machine before any slow fetch has ended. */
-    void timerFired(long lateMs, long nowMs) {
-        if (lateMs > BUSY_LAG_MS)
-            acknowledged(WAITS_PER_FETCH * (lateMs - BUSY_LAG_MS), nowMs);
+    /**
+     * Records how late a timer of the shard was. That shows a starved machine before any slow fetch has ended.
+     *
+     * @param isPause whether it was so late that the followers get their full time again anyway
+     */
+    void timerFired(long lateMs, boolean isPause, long nowMs) {
+        if (!isPause && lateMs > TimerLag.BUSY_LAG_MS)
+            acknowledged(WAITS_PER_FETCH * (lateMs - TimerLag.BUSY_LAG_MS), nowMs);
+        if (nowMs >= nextSampleMs) {
+            nextSampleMs = nowMs + SAMPLE_INTERVAL_MS;
+            timers.onExpired(lateMs);
+            starvation.observe(timers.starvationMs());
+        }
     }
 
     /** @param isNewPartition whether it has its first leader, so that followers may still be creating their logs */
     long allowedMs(ReplicaProgress member, boolean isNewPartition, long nowMs) {
+        long usualMs = usualMs(member, isNewPartition, nowMs);
+        return Math.clamp(usualMs * starvation.allowanceMs() / limits.quickLagMs(), usualMs, limits.replicaLagTimeMaxMs());
+    }
+
+    private long usualMs(ReplicaProgress member, boolean isNewPartition, long nowMs) {
         boolean isStarting = isNewPartition && member.logEndOffset() == ReplicaProgress.UNKNOWN;
         if (isStarting || nowMs < activeUntilMs.getOrDefault(member.brokerId(), Long.MIN_VALUE))
             return limits.stallMs();

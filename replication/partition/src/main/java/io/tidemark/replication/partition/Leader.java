@@ -400,10 +400,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     }
 
     private void onTimer(long lateMs) {
-        if (lateMs > context.limits().quickLagMs() / STALL_DIVISOR || local.writes().isBlocked())
+        boolean isPause = lateMs > context.limits().quickLagMs() / STALL_DIVISOR || local.writes().isBlocked();
+        if (isPause)
             isr.stalled();
-        else
-            isr.timerFired(lateMs);
+        isr.timerFired(lateMs, isPause);
         produces.expire(context.nowMs());
         deletes.expire(context.nowMs(), lowWatermark());
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.

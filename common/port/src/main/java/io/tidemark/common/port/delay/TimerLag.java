@@ -1,4 +1,4 @@
-package io.tidemark.controller.raft;
+package io.tidemark.common.port.delay;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -9,12 +9,24 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * enough processor time, or a JVM that collects garbage, causes repeatedly. A single late timer is ignored. Safe on
  * any thread; when two timers expire at the same time, one may be counted only with the next.
  */
-final class TimerLag {
-    /** A follower's timer expires about three times per second, so these cover the last five seconds. */
-    static final int SAMPLES = 16;
+public final class TimerLag {
+    /** At three to ten timers per second, these cover the last few seconds. */
+    public static final int SAMPLES = 16;
 
     /** So many late timers are not explained by a few pauses. */
-    static final int FREQUENT = SAMPLES / 4;
+    public static final int FREQUENT = SAMPLES / 4;
+
+    /** The delay of a timer on a machine that is busy, but not starved: a few time slices, in milliseconds. */
+    public static final int BUSY_LAG_MS = 10;
+
+    /** For allowances that follow {@link #starvationMs}. It is short, since timers measure that all the time. */
+    public static final int STARVATION_HALF_LIFE_MS = 2_000;
+
+    /**
+     * A timer waits for a processor once. A peer that collects garbage or loads classes needs many time slices before
+     * its next message, and waits for each. This many are allowed for.
+     */
+    private static final int TIME_SLICES = 50;
 
     private final AtomicLongArray lateMs = new AtomicLongArray(SAMPLES);
     private final AtomicInteger expirations = new AtomicInteger();
@@ -23,7 +35,7 @@ final class TimerLag {
     private volatile long frequentLagMs;
 
     /** Called when a timer has expired, with its delay in milliseconds. */
-    void onExpired(long late) {
+    public void onExpired(long late) {
         int slot = Math.floorMod(expirations.getAndIncrement(), SAMPLES);
         lateMs.set(slot, Math.max(0, late));
         if (slot == SAMPLES - 1)
@@ -36,17 +48,17 @@ final class TimerLag {
     }
 
     /** Whether enough timers have expired since the start. */
-    boolean isMeasured() {
+    public boolean isMeasured() {
         return isMeasured;
     }
 
     /** The delay that at least two of the last timers had, in milliseconds. */
-    long lagMs() {
+    public long lagMs() {
         return lagMs;
     }
 
-    /** The delay that at least {@link #FREQUENT} of the last timers had, in milliseconds. */
-    long frequentLagMs() {
-        return frequentLagMs;
+    /** How long a peer may be silent if it waits for processors as {@link #FREQUENT} of the last timers did. */
+    public long starvationMs() {
+        return TIME_SLICES * Math.max(0, frequentLagMs - BUSY_LAG_MS);
     }
 }

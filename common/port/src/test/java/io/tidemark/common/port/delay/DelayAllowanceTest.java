@@ -1,5 +1,6 @@
-package io.tidemark.common.port;
+package io.tidemark.common.port.delay;
 
+import io.tidemark.common.port.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.TimeUnit;

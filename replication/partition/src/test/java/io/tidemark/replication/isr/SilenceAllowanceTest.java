@@ -1,0 +1,45 @@
+package io.tidemark.replication.isr;
+
+import io.tidemark.replication.replica.ReplicationLimits;
+import io.tidemark.sim.SimulatedClock;
+import org.junit.jupiter.api.Test;
+import io.tidemark.common.port.delay.TimerLag;
+import static org.assertj.core.api.Assertions.assertThat;
+class SilenceAllowanceTest {
+    private static final ReplicationLimits LIMITS = ReplicationLimits.DEFAULT;
+
+    private final SimulatedClock clock = new SimulatedClock();
+    private final SilenceAllowance allowance = new SilenceAllowance(clock, LIMITS);
+
+    private void fireTimers(int count, long lateMs) {
+        for (int i = 0; i < count; i++) {
+            clock.advanceMs(100 + lateMs);
+            allowance.timerFired(lateMs, false, clock.monotonicMs());
+        }
+    }
+
+    private long allowedMs() {
+        return allowance.allowedMs(new ReplicaProgress(2, 0), false, clock.monotonicMs());
+    }
+
+    @Test
+    void onAStarvedMachineOnlyTheLagTimeRemovesAFollower() {
+        fireTimers(TimerLag.FREQUENT, 100);
+        assertThat(allowedMs()).isEqualTo(LIMITS.replicaLagTimeMaxMs());
+        fireTimers(100, 0);
+        assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs());
+    }
+
+    @Test
+    void aMachineThatIsMerelyBusyFailsOverAsFastAsAnIdleOne() {
+        fireTimers(TimerLag.SAMPLES, TimerLag.BUSY_LAG_MS);
+        assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs());
+    }
+
+    @Test
+    void onePauseIsNoStarvationHoweverManyTimersItDelays() {
+        for (int partition = 0; partition < 1_000; partition++)
+            allowance.timerFired(400, true, clock.monotonicMs());
+        assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs());
+    }
+}

@@ -1,5 +1,7 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.controller.call.AdaptiveTimeouts;
+import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.console.ConsoleService;
@@ -94,7 +96,8 @@ final class BrokerNode {
     private final ClientNetwork network;
     private final BrokerHandshake handshake;
     private final VoterAddresses voters;
-    private final RpcControllerCalls calls;
+    private final RpcControllerCalls connections;
+    private final ControllerCalls calls;
     private final BrokerRegistrationState registration;
     private final MetadataCache images;
     private final NetworkMetrics networkMetrics;
@@ -133,7 +136,8 @@ final class BrokerNode {
                 budgets.of(StateKind.CONNECTIONS));
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
         logins = PeerLogins.of(config, NodeConfig.Role.BROKER);
-        calls = new RpcControllerCalls(shard(), transport(), voters, CONNECT_TIMEOUT_MS);
+        connections = new RpcControllerCalls(shard(), transport(), voters, CONNECT_TIMEOUT_MS);
+        calls = new AdaptiveTimeouts(connections, environment.clock());
     }
 
     private RpcTransport transport() {
@@ -200,7 +204,7 @@ final class BrokerNode {
     }
 
     private SlowDiskExchange slowDisks() {
-        return new SlowDiskExchange(shard(), calls, voters::ids, handshake::hello,
+        return new SlowDiskExchange(shard(), connections, voters::ids, handshake::hello,
                 () -> environment.diskLatency().report(config.nodeId()));
     }
 
@@ -351,7 +355,7 @@ final class BrokerNode {
         BrokerServices running = services;
         if (running != null)
             running.close();
-        shard().execute(calls::close);
+        shard().execute(connections::close);
         if (ShardGroup.closeTogether(List.of(metadata, shards), REST_MS))
             closeLogs();
         else

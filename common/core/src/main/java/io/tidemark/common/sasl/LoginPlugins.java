@@ -46,7 +46,7 @@ public record LoginPlugins(DynamicBrokerConfig config, String listener, String m
             .map(KAFKA::concat).collect(Collectors.toUnmodifiableSet());
 
     /** Whether a plug-in takes part in the logins of others at this node. */
-    public boolean isOnServer() {
+    boolean isOnServer() {
         return className(SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS).isPresent()
                 || PrincipalPlugin.className(config.file(), listener).isPresent();
     }

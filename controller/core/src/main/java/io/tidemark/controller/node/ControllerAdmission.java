@@ -1,5 +1,7 @@
 package io.tidemark.controller.node;
 
+import io.tidemark.controller.call.AdaptiveTimeouts;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.config.key.QuorumKeys;
@@ -37,6 +39,7 @@ final class ControllerAdmission {
     private static final int MAX_ATTEMPTS = 100;
 
     private final Shard shard;
+    private final Clock clock;
     private final RpcTransport transport;
     private final ControllerIdentity identity;
     private final Voter self;
@@ -55,9 +58,10 @@ final class ControllerAdmission {
      * @param memberships creates what removes the vote of a lost disk
      * @param missingLog searches the log of a node that the cluster knows by another directory
      */
-    ControllerAdmission(Shard shard, RpcTransport transport, ControllerIdentity identity, NodeConfig config,
+    ControllerAdmission(Shard shard, Clock clock, RpcTransport transport, ControllerIdentity identity, NodeConfig config,
             Supplier<OwnMembership> memberships, Supplier<MissingLogErrors> missingLog) {
         this.shard = shard;
+        this.clock = clock;
         this.transport = transport;
         this.identity = identity;
         this.self = config.asVoter();
@@ -117,7 +121,7 @@ final class ControllerAdmission {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport,
                 number -> BootstrapSearch.address(servers, number), CONNECT_TIMEOUT_MS);
         CompletableFuture<List<Voter>> findVoters = BootstrapSearch
-                .ofController(shard, calls, servers, transport.handshake()::hello, identity.nodeId(),
+                .ofController(shard, new AdaptiveTimeouts(calls, clock), servers, transport.handshake()::hello, identity.nodeId(),
                         rejectionTimeoutMs)
                 .begin();
         try {
@@ -156,7 +160,7 @@ final class ControllerAdmission {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport, this::address,
                 CONNECT_TIMEOUT_MS);
         Set<Integer> ids = voters.stream().map(Voter::nodeId).collect(Collectors.toSet());
-        AdmissionRound rounds = new AdmissionRound(shard, calls, transport.handshake(), identity, ids,
+        AdmissionRound rounds = new AdmissionRound(shard, new AdaptiveTimeouts(calls, clock), transport.handshake(), identity, ids,
                 reported, verdict -> {
                     calls.close();
                     result.complete(verdict);

@@ -139,7 +139,7 @@ public final class ControllerNode implements AutoCloseable {
         RpcTransport transport = transport(config, exchange);
         Supplier<OwnMembership> memberships = memberships(config, directory, transport, addresses);
         membership = memberships.get();
-        admission = admission(config, env.disk(), transport, memberships);
+        admission = admission(config, env, transport, memberships);
         port = new RaftRpcServer(transport, snapshots);
         raft = raftNode(config, env, transport, addresses);
         active = new QuorumController(shard(), env.clock(), env.randomness(), config, raft.quorum(),
@@ -229,10 +229,10 @@ public final class ControllerNode implements AutoCloseable {
                 image.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
     }
 
-    private ControllerAdmission admission(NodeConfig config, Disk disk, RpcTransport transport,
+    private ControllerAdmission admission(NodeConfig config, Environment env, RpcTransport transport,
             Supplier<OwnMembership> memberships) {
-        return new ControllerAdmission(shard(), transport, identity, config, memberships,
-                () -> MissingLogErrors.of(config, disk, RaftSettings.directory(config)));
+        return new ControllerAdmission(shard(), env.clock(), transport, identity, config, memberships,
+                () -> MissingLogErrors.of(config, env.disk(), RaftSettings.directory(config)));
     }
 
     private ToolGateway serve(NodeConfig config, Environment env, RpcTransport transport,

@@ -67,7 +67,7 @@ final class PeerConnection {
      * Begins to connect. Each connection looks its host name up again, on a thread for that alone: a slow name server
      * must block neither the event loop nor the workers that serve votes.
      *
-     * @param timeoutMs applies to each of the two steps, connecting and the exchange of hellos
+     * @param timeoutMs for the TCP connection, which the kernel of a busy peer accepts at once
      */
     static PeerConnection open(Endpoint endpoint, RpcTransport transport, Handshake greeting, int timeoutMs) {
         PeerConnection connection = new PeerConnection(endpoint, transport, greeting, timeoutMs);
@@ -148,7 +148,7 @@ final class PeerConnection {
                     else
                         failToConnect(channel, channel.isActive() ? cause : HandshakeFailed.of(null));
                 }, Runnable::run);
-        send(hello, channel, transport.logins().helloTimeoutMs(timeoutMs));
+        send(hello, channel, RpcTransport.HELLO_TIMEOUT_MS);
     }
 
     private void onHello(Channel channel, HelloResponse response) {

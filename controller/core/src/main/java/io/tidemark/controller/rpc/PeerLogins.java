@@ -34,21 +34,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerLogins implements AutoCloseable {
     /** Requires no logins, and has none. */
-    public static final PeerLogins NONE = new PeerLogins(null, null, null, false);
+    public static final PeerLogins NONE = new PeerLogins(null, null, null);
 
     private final @Nullable NodeLogin own;
     private final @Nullable ServerMechanism required;
 
     /** Null where logins are required, since the mechanism builds the principal there. */
     private final @Nullable PrincipalPlugin principals;
-    private final boolean isSlow;
 
     private PeerLogins(@Nullable NodeLogin own, @Nullable ServerMechanism required,
-            @Nullable PrincipalPlugin principals, boolean isSlow) {
+            @Nullable PrincipalPlugin principals) {
         this.own = own;
         this.required = required;
         this.principals = principals;
-        this.isSlow = isSlow;
     }
 
     /**
@@ -72,9 +70,7 @@ public final class PeerLogins implements AutoCloseable {
             return new PeerLogins(hasLogin ? NodeLogin.of(config, listener, mechanism.label()) : null,
                     serves && isRequired ? ServerMechanisms.create(settings, listener, mechanism,
                             ClusterImage.EMPTY::access) : null,
-                    serves && !isRequired ? PrincipalPlugin.of(settings, listener).orElse(null) : null,
-                    mechanism == SaslMechanism.GSSAPI
-                            || new LoginPlugins(settings, listener, mechanism.label()).isOnServer());
+                    serves && !isRequired ? PrincipalPlugin.of(settings, listener).orElse(null) : null);
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -89,11 +85,6 @@ public final class PeerLogins implements AutoCloseable {
                                 + " %s: SCRAM credentials are in the metadata, which a node receives only after it has"
                                 + " authenticated. Set %s=PLAIN.")
                                 .formatted(label, SecurityKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL)));
-    }
-
-    /** How long to wait for the response to a hello: longer than usual if it depends on a plug-in or Kerberos. */
-    int helloTimeoutMs(int usualMs) {
-        return isSlow ? Math.max(usualMs, RpcTransport.HELLO_TIMEOUT_MS) : usualMs;
     }
 
     Outbound outbound(String host) {

@@ -39,7 +39,7 @@ public final class RpcControllerCalls implements ControllerCalls {
      * @param shard the caller's shard
      * @param transport supports {@link RpcCallServer#TYPES}; its handshake identifies the caller
      * @param addresses returns a controller's address by its node id, or null when it is unknown; it may be unresolved
-     * @param connectTimeoutMs applies to each of the two steps, connecting and the exchange of hellos
+     * @param connectTimeoutMs for the TCP connection, without the exchange of hellos
      */
     public RpcControllerCalls(Shard shard, RpcTransport transport,
             ControllerLocator addresses, int connectTimeoutMs) {

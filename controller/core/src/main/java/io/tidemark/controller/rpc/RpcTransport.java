@@ -39,7 +39,7 @@ public record RpcTransport(EventLoop eventLoop, Executor workers, Executor looku
     /** The maximum number of inbound connections. */
     static final int MAX_CONNECTIONS = 512;
 
-    /** How long a peer that connects may take to send its hello, TLS handshake included. */
+    /** How long a peer that connects may take to send its hello, TLS handshake included, and the other one to respond. */
     static final int HELLO_TIMEOUT_MS = 5_000;
 
     /** The maximum number of calls to one peer without a response. */

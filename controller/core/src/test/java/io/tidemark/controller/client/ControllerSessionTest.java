@@ -71,6 +71,29 @@ class ControllerSessionTest {
     }
 
     @Test
+    void heartbeatsContinueWhenResponsesTakeLongerThanTheUsualTimeout() {
+        world.lead(1);
+        world.beginAndRun();
+        world.calls.minDelayMs = 700;
+        world.calls.maxDelayMs = 800;
+        world.runForMs(5_000);
+        world.confirmedHeartbeatNanos.clear();
+        world.runForMs(16_000);
+        assertThat(world.confirmedHeartbeatNanos).hasSizeGreaterThanOrEqualTo(10);
+    }
+
+    @Test
+    void aBrokerFindsAControllerThatIsSlowFromTheStart() {
+        world.lead(1);
+        world.calls.minDelayMs = 300;
+        world.calls.maxDelayMs = 400;
+        world.begin();
+        world.ready();
+        world.runForMs(10_000);
+        assertThat(world.state()).isInstanceOf(SessionState.Running.class);
+    }
+
+    @Test
     void heartbeatsWaitForTheBrokersProgress() {
         AtomicBoolean progresses = new AtomicBoolean(true);
         world.shard.run(() -> world.client

@@ -24,15 +24,18 @@ import org.jspecify.annotations.Nullable;
  * other; some messages are lost, and some requests, except commands, arrive twice. Confined to the scheduler's thread.
  */
 final class LossyCalls implements ControllerCalls {
+    private static final int CONNECT_TIMEOUT_MS = 500;
+
     private final SimulatedShard shard;
     private final SeededRandomness random;
     private final Map<Integer, Server> servers = new TreeMap<>();
     private final List<String> sent = new ArrayList<>();
+    int minDelayMs;
     int maxDelayMs = 1;
     int lostOneIn = Integer.MAX_VALUE;
     int doubledOneIn = Integer.MAX_VALUE;
 
-    /** Whether requests arrive but all responses are lost. */
+    /** Whether requests arrive but all responses are lost, so that no new connection can be established. */
     boolean losesResponses;
 
     LossyCalls(SimulatedShard shard, SeededRandomness random) {
@@ -113,6 +116,10 @@ final class LossyCalls implements ControllerCalls {
                     () -> callback.accept(new Outcome.NotDone<>("connection refused")));
             return;
         }
+        if (losesResponses && server.connection == null) {
+            shard.schedule(CONNECT_TIMEOUT_MS, () -> callback.accept(new Outcome.NotDone<>("connection timed out")));
+            return;
+        }
         Pending call = new Pending(server, callback);
         server.pending.add(call);
         call.timeout = shard.schedule(timeoutMs,
@@ -140,7 +147,7 @@ final class LossyCalls implements ControllerCalls {
     }
 
     private int delayMs() {
-        return random.nextInt(maxDelayMs + 1);
+        return minDelayMs + random.nextInt(maxDelayMs - minDelayMs + 1);
     }
 
     @Override

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 /** A caller and a controller, each on its own shard, over a real connection. */
 class RpcControllerCallsTest {
     private static final int CONTROLLER = 7;
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final long PATIENCE_MS = 10_000;
 
     private final FailingFaultHandler faults = new FailingFaultHandler();
@@ -50,8 +51,7 @@ class RpcControllerCallsTest {
     private final List<Outcome<Message>> outcomes = new CopyOnWriteArrayList<>();
     private volatile @Nullable InetSocketAddress address;
     private @Nullable RaftRpcServer port;
-    private final RpcControllerCalls calls = new RpcControllerCalls(callerShard, transport(0), _ -> address,
-            1000);
+    private final RpcControllerCalls calls = new RpcControllerCalls(callerShard, transport(0), _ -> address, CONNECT_TIMEOUT_MS);
 
     /** Answers a ForwardRequest with its own body; any other call, or an empty body, gets no response. */
     private static final class Controller implements CallServer {
@@ -59,6 +59,7 @@ class RpcControllerCallsTest {
         final Set<CallerConnection> open = ConcurrentHashMap.newKeySet();
         final List<Consumer<Message>> waiting = new CopyOnWriteArrayList<>();
         volatile CallStatus welcome = CallStatus.ANSWERED;
+        volatile long helloDelayMs;
 
         Controller(EventLoopShard shard) {
             this.shard = shard;
@@ -69,8 +70,8 @@ class RpcControllerCallsTest {
             shard.requireOwner(this);
             open.add(connection);
             if (request instanceof HelloRequest)
-                reply.accept(HelloResponse.newBuilder().setStatus(welcome).setRefusal("You are not of us.")
-                        .setNodeId(CONTROLLER).build());
+                shard.schedule(helloDelayMs, () -> reply.accept(HelloResponse.newBuilder().setStatus(welcome).setRefusal("You are not of us.")
+                        .setNodeId(CONTROLLER).build()));
             else if (request instanceof ForwardRequest forward && !forward.getBody().isEmpty())
                 reply.accept(ForwardResponse.newBuilder().setBody(forward.getBody()).build());
             else
@@ -186,6 +187,15 @@ class RpcControllerCallsTest {
             call(forward("x"), 50);
             requireNotDone("within 50 ms");
         }
+    }
+
+    @Test
+    void aBusyControllerMayTakeLongerForTheHelloThanItsKernelForTheConnection() throws Exception {
+        listen();
+        controller.helloDelayMs = CONNECT_TIMEOUT_MS + 200;
+        call(forward("x"), PATIENCE_MS);
+        Await.until("the call has ended", () -> !outcomes.isEmpty());
+        assertThat(outcomes).singleElement().isInstanceOf(Outcome.Answered.class);
     }
 
     @Test

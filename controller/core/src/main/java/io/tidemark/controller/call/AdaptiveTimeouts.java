@@ -1,0 +1,53 @@
+package io.tidemark.controller.call;
+
+import io.tidemark.common.port.Clock;
+import java.util.function.Consumer;
+import io.tidemark.common.port.delay.DelayAllowance;
+import java.util.HashMap;
+import java.util.Map;
+import com.google.protobuf.Message;
+import io.tidemark.common.port.Outcome;
+/**
+ * Extends short timeouts while a controller responds slowly. With a fixed one, no call to a busy or distant controller would
+ * ever succeed. This does not delay a failover, since callers ask the other voters while they wait. Confined to the caller's
+ * shard; one entry for each controller.
+ */
+public final class AdaptiveTimeouts implements ControllerCalls {
+    /** A call with a longer timeout waits for something, such as new metadata, so its duration says nothing. */
+    static final int PROMPT_MS = 1_000;
+
+    /** No timeout is extended beyond half of the longest session, which leaves time for a new connection. */
+    static final int MAX_TIMEOUT_MS = 4_500;
+
+    static final int HALF_LIFE_MS = 10_000;
+
+    private final ControllerCalls calls;
+    private final Clock clock;
+    private final Map<Integer, DelayAllowance> delays = new HashMap<>();
+
+    public AdaptiveTimeouts(ControllerCalls calls, Clock clock) {
+        this.calls = calls;
+        this.clock = clock;
+    }
+
+    @Override
+    public void call(int nodeId, Message request, long timeoutMs, Consumer<Outcome<Message>> callback) {
+        if (timeoutMs > PROMPT_MS) {
+            calls.call(nodeId, request, timeoutMs, callback);
+            return;
+        }
+        DelayAllowance delay = delays.computeIfAbsent(nodeId, _ -> new DelayAllowance(clock, MAX_TIMEOUT_MS, HALF_LIFE_MS));
+        long sentMs = clock.monotonicMs();
+        calls.call(nodeId, request, Math.min(MAX_TIMEOUT_MS, timeoutMs + delay.allowanceMs()), outcome -> {
+            // A controller that cannot be reached is not slow.
+            if (!(outcome instanceof Outcome.NotDone))
+                delay.observe(clock.monotonicMs() - sentMs);
+            callback.accept(outcome);
+        });
+    }
+
+    @Override
+    public void disconnect(int nodeId) {
+        calls.disconnect(nodeId);
+    }
+}

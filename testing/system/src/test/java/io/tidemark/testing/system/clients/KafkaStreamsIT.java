@@ -3,6 +3,7 @@ package io.tidemark.testing.system.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.ChosenServers;
+import io.tidemark.testing.cluster.Polling;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Path;
@@ -105,13 +106,24 @@ class KafkaStreamsIT {
                 }
             }
             awaitCounted();
-            assertThat(instances).extracting(KafkaStreams::state).containsOnly(KafkaStreams.State.RUNNING);
+            for (KafkaStreams each : instances)
+                assertThat(stateAfterRebalance(each)).isEqualTo(KafkaStreams.State.RUNNING);
         } finally {
             instances.forEach(KafkaStreams::close);
         }
         if (IS_CAMPAIGN)
             System.out.printf("streams-restart: %s protocol, %d nodes killed %d times, %d lines counted%n",
                     protocol, cluster.nodes().size(), ROUNDS, lines);
+    }
+
+    /** The group may rebalance when its coordinator returns to a restarted node. */
+    private static KafkaStreams.State stateAfterRebalance(KafkaStreams instance) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        for (Polling polling = new Polling();; polling.pause()) {
+            KafkaStreams.State state = instance.state();
+            if (state != KafkaStreams.State.REBALANCING || System.nanoTime() > end)
+                return state;
+        }
     }
 
     private static Topology topology() {

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 final class TierStatusCommand extends ConnectingCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private record Led(int leader, TieredPartition partition) {}
+    record Led(int leader, TieredPartition partition) {}
 
     @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Only these topics.")
     List<String> topics = List.of();
@@ -59,7 +59,7 @@ final class TierStatusCommand extends ConnectingCommand {
         if (json) {
             partitions.stream().map(TierStatusCommand::json).forEach(new JsonLines(out())::write);
         } else {
-            print(out());
+            print(partitions, out());
         }
         problems.forEach(each -> err().println(ConsoleText.sanitize(each)));
         return problems.isEmpty() ? 0 : TierCommand.INCOMPLETE;
@@ -103,7 +103,7 @@ final class TierStatusCommand extends ConnectingCommand {
                     store.getPartitionCount() - store.getPartitionsCount()));
     }
 
-    private void print(PrintWriter out) {
+    static void print(List<Led> partitions, PrintWriter out) {
         if (partitions.isEmpty()) {
             out.println(
                     "No partition that has a leader uses remote storage; remote.storage.enable switches it on");
@@ -118,10 +118,16 @@ final class TierStatusCommand extends ConnectingCommand {
                     range(each.getRemoteStartOffset(), each.getRemoteEndOffset()),
                     each.hasRemoteStartOffset() ? DataSize.format(each.getRemoteBytes()) : null,
                     range(each.getLocalStartOffset(), each.getLocalEndOffset()),
-                    DataSize.format(each.getLocalBytes()), DataSize.format(each.getPendingBytes()),
+                    DataSize.format(each.getLocalBytes()), toUpload(each),
                     stateOf(each));
         }
         table.print(out, "");
+    }
+
+    /** Until a leader has read the store, it counts all its closed segments, although most may be there. */
+    private static String toUpload(TieredPartition partition) {
+        boolean isExact = partition.hasRemoteStartOffset() || partition.getPendingBytes() == 0;
+        return isExact ? DataSize.format(partition.getPendingBytes()) : "unknown";
     }
 
     private static @Nullable String range(long start, long end) {

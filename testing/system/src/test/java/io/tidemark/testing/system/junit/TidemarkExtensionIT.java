@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +65,16 @@ class TidemarkExtensionIT {
         try (InputStream in = URI.create(TIDEMARK.schemaRegistryUrl() + "/schemas/types").toURL()
                 .openStream()) {
             assertThat(in.readAllBytes()).asString().contains("AVRO");
+        }
+    }
+
+    @Test
+    void leadersDoNotMoveByThemselves() throws Exception {
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", TIDEMARK.bootstrapServers()))) {
+            assertThat(admin.describeConfigs(List.of(broker)).all().get().values())
+                    .extracting(config -> config.get("auto.leader.rebalance.enable").value())
+                    .containsExactly("false");
         }
     }
 

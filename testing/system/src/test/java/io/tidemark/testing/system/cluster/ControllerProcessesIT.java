@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.MetadataWriter;
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +46,7 @@ class ControllerProcessesIT {
             pause(QUIET_MS);
             for (MetadataWriter each : writers)
                 each.close();
+            PreferredLeaders.restore(Map.of("bootstrap.servers", cluster.bootstrapServers()));
             pause(QUIET_MS);
             killAllAtOnce(cluster);
             check(cluster, writers);

@@ -32,6 +32,9 @@ class PowerFailureIT {
     private static final int LONGEST_LOAD_MS = 1_500;
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
 
+    /** The logs are compared at the end, so the controller must not begin an election by itself then. */
+    private static final String SETTINGS = "auto.leader.rebalance.enable=false";
+
     @TempDir
     Path directory;
 
@@ -45,7 +48,7 @@ class PowerFailureIT {
         try (LoopImages images = LoopImages.make(directory, NODES, whyNot)) {
             assumeTrue(whyNot.isEmpty(), () -> "needs root, loop devices and ext4: " + whyNot);
             try (TidemarkCluster cluster = TidemarkCluster.create(directory,
-                    node -> images.directory(node - 1).resolve("data"), LAUNCHER, NODES, _ -> "")) {
+                    node -> images.directory(node - 1).resolve("data"), LAUNCHER, NODES, _ -> SETTINGS)) {
                 cluster.startAll();
                 CreatedTopics.create(cluster.bootstrapServers(), List.of("w-1", "w-2", "w-3"));
                 for (int node : cluster.nodes())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.tidemark.testing.cluster.ChosenServers;
+import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.system.migration.MirrorsPage.Section;
@@ -62,6 +63,7 @@ class MirrorMoveIT {
             kafka.cluster().process(3).kill();
             workload.keepWriting();
             ours.start(1);
+            PreferredLeaders.restore(kafka.adminSettings(ours.bootstrapServers()));
             page.repeatUntilGood(Section.WATCH);
             workload.keepWriting();
 

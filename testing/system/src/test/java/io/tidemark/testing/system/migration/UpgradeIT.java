@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.FreePorts;
+import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.ServerProcess;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.TieredCluster;
@@ -20,8 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,11 +147,9 @@ class UpgradeIT {
 
     /** Also moves leaders back, so that both releases lead. */
     private String awaitHealthy() throws Exception {
-        try (Admin admin = Admin.create(cluster.admin())) {
-            TieredCluster.await("the cluster is healthy",
-                    () -> cluster.execute("cluster status --wait 30s").isGood());
-            admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
-        }
+        TieredCluster.await("the cluster is healthy",
+                () -> cluster.execute("cluster status --wait 30s").isGood());
+        PreferredLeaders.restore(cluster.admin());
         return cluster.run("cluster status --wait 80s");
     }
 

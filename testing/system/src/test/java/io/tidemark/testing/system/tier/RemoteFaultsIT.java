@@ -5,6 +5,7 @@ import static io.tidemark.testing.cluster.TieredCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.S3Bucket;
 import io.tidemark.testing.cluster.TieredCluster;
 import java.nio.file.Path;
@@ -90,6 +91,7 @@ class RemoteFaultsIT {
         write(cluster, ROUND);
         await(node + " is killed", () -> !cluster.nodes().process(node).isAlive());
         cluster.nodes().start(node);
+        PreferredLeaders.restore(cluster.admin());
     }
 
     private void writeThroughAnOutage(TieredCluster cluster, S3Bucket bucket) throws Exception {

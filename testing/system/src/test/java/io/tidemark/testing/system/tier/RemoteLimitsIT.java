@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.testing.cluster.LoopImages;
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.S3Bucket;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.TieredCluster;
@@ -224,6 +225,7 @@ class RemoteLimitsIT {
             cluster.set(TOPIC, "events", "unclean.leader.election.enable", true);
             write(cluster, 15);
             cluster.nodes().start(1);
+            PreferredLeaders.restore(cluster.admin());
             awaitOnlyRemote(cluster);
             List<Numbered> read = EVENTS.read(cluster);
             assertThat(read).extracting(Numbered::number)

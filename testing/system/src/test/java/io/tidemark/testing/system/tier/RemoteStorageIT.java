@@ -4,6 +4,7 @@ import static io.tidemark.testing.cluster.TieredCluster.await;
 import static io.tidemark.testing.cluster.TieredCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.S3Bucket;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.TieredCluster;
@@ -101,6 +102,7 @@ class RemoteStorageIT {
         EVENTS.write(cluster, RECORDS / 3, RECORDS);
         STATES.write(cluster, 0, RECORDS / 3);
         cluster.nodes().start(1);
+        PreferredLeaders.restore(cluster.admin());
         await("all is stored",
                 () -> cluster.isAllStored(EVENTS.partition()) && cluster.isAllStored(STATES.partition()));
         for (int node : cluster.nodes().nodes())

@@ -4,6 +4,7 @@ import static io.tidemark.testing.cluster.TieredCluster.await;
 import static io.tidemark.testing.cluster.TieredCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.TieredCluster;
 import java.io.IOException;
@@ -62,6 +63,7 @@ class TakeOverIT {
             assertThat(cluster.run("cluster", "status").out()).contains("only reads");
             await("they get their grants",
                     () -> cluster.run("tier", "repair", "--take-over").out().contains("grant"));
+            PreferredLeaders.restore(cluster.admin());
             store(cluster, RECORDS);
             EVENTS.readAll(cluster, 2 * RECORDS);
             try (Stream<Path> objects = Files.walk(directory.resolve("store"))) {

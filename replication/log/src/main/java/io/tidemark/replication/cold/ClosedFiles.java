@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 
 /**
@@ -18,8 +19,8 @@ final class ClosedFiles {
     /** The number of remembered loads that the system has not confirmed. */
     static final int MAX_ASSUMED = 1_024;
 
-    /** What a reader needs of a file. */
-    record FileNeed(Path path, boolean withContent) {}
+    /** What a reader needs of files. They are loaded, remembered and forgotten together. */
+    record FileNeed(List<Path> paths, boolean withContent) {}
 
     private final Disk disk;
     private final Clock clock;
@@ -36,11 +37,15 @@ final class ClosedFiles {
     }
 
     private boolean isReported(FileNeed need) {
-        if (!disk.isNameCached(need.path))
+        return need.paths.stream().allMatch(each -> isReported(each, need.withContent));
+    }
+
+    private boolean isReported(Path path, boolean withContent) {
+        if (!disk.isNameCached(path))
             return false;
-        if (!need.withContent)
+        if (!withContent)
             return true;
-        try (DiskFile file = disk.open(need.path, Disk.Mode.READ)) {
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             long size = file.size();
             return file.cachedBytes(0, size) == size;
         } catch (IOException missingOrFailed) {
@@ -54,23 +59,29 @@ final class ClosedFiles {
 
             @Override
             public void run(ByteBuffer buffer) {
-                read(need, buffer);
+                need.paths.forEach(each -> read(each, need.withContent, buffer));
                 isConfirmed = isReported(need);
             }
 
             @Override
             public void complete() {
                 if (!isConfirmed)
-                    assumedAtNanos.putLast(need, clock.monotonicNanos());
-                if (assumedAtNanos.size() > MAX_ASSUMED)
-                    assumedAtNanos.pollFirstEntry();
+                    assume(need);
             }
         };
     }
 
-    private void read(FileNeed need, ByteBuffer buffer) {
-        try (DiskFile file = disk.open(need.path, Disk.Mode.READ)) {
-            long size = need.withContent ? file.size() : 0;
+    private void assume(FileNeed need) {
+        long nowNanos = clock.monotonicNanos();
+        assumedAtNanos.putLast(need, nowNanos);
+        while (assumedAtNanos.size() > MAX_ASSUMED
+                || nowNanos - assumedAtNanos.sequencedValues().getFirst() >= CachedPages.ASSUMED_NANOS)
+            assumedAtNanos.pollFirstEntry();
+    }
+
+    private void read(Path path, boolean withContent, ByteBuffer buffer) {
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            long size = withContent ? file.size() : 0;
             for (long at = 0; at < size; at += buffer.capacity()) file.read(buffer.clear(), at);
         } catch (IOException missingOrFailed) {
             // The system has cached that the file is missing, or the reader meets the same failure.

@@ -12,6 +12,7 @@ import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -112,12 +113,20 @@ public final class ColdReads {
 
     /** Declares that a file is about to be opened or looked up. */
     public void requireName(Path file) {
-        require(new ClosedFiles.FileNeed(file, false));
+        requireNames(List.of(file));
+    }
+
+    /**
+     * As {@link #requireName}, in one load. Where the system does not tell what is cached, the first of many separate
+     * loads would be forgotten before the last, and no attempt would ever succeed.
+     */
+    public void requireNames(List<Path> files) {
+        require(new ClosedFiles.FileNeed(files, false));
     }
 
     /** Declares that a small file is about to be opened and read, if it exists. */
     public void requireContent(Path file) {
-        require(new ClosedFiles.FileNeed(file, true));
+        require(new ClosedFiles.FileNeed(List.of(file), true));
     }
 
     private void require(ClosedFiles.FileNeed need) {

@@ -14,6 +14,7 @@ import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.LogRegion;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,7 @@ final class AbortedTransactions {
 
     /** Rebuilds the indexes that lack entries, before they are read directly; returns whether all are complete. */
     boolean completeIndexes() throws IOException {
+        requireIndexNames();
         for (int i = 0; i < segments.count(); i++) {
             Segment segment = segments.get(i);
             if (isComplete(segment))
@@ -99,10 +101,17 @@ final class AbortedTransactions {
         return true;
     }
 
+    private void requireIndexNames() throws IOException {
+        List<Path> indexes = new ArrayList<>();
+        for (int i = 0; i < segments.count(); i++) {
+            if (expectedCount(segments.get(i)) > 0)
+                indexes.add(segments.get(i).transactionIndex().path());
+        }
+        files.environment().coldReads().requireNames(indexes);
+    }
+
     private boolean isComplete(Segment segment) throws IOException {
         int expected = expectedCount(segment);
-        if (expected > 0)
-            files.environment().coldReads().requireName(segment.transactionIndex().path());
         return expected == 0 || segment.transactionIndex().entryCount() >= expected;
     }
 

@@ -40,7 +40,6 @@ class ColdPartitionTest {
     private static final int MIB = 1 << 20;
     private static final int VALUE_BYTES = 10_000;
     private static final int BATCHES = 700;
-    private static final int MAX_LOADS = 200;
     private static final FetchReader CONSUMER = new FetchReader.Consumer(false, false);
     private static final Path FIRST_SEGMENT = Path.of("/data/t-0/00000000000000000000.log");
 
@@ -58,7 +57,7 @@ class ColdPartitionTest {
     @MethodSource("readers")
     void fetchWithoutAWaitGetsEachRecord(FetchReader reader, boolean isCacheVisible) {
         write(BATCHES);
-        evict();
+        it.evict();
         if (!isCacheVisible)
             it.disk.pageCache().hide();
         assertThat(readAll(reader)).isEqualTo(BATCHES);
@@ -67,7 +66,7 @@ class ColdPartitionTest {
     @Test
     void fetchWithoutAWaitIsAnsweredAlthoughTheDiskHangs() {
         write(10);
-        evict();
+        it.evict();
         sessions.open(at(CONSUMER, 0), new FetchParams(0, MIB, 0));
         it.passMs(ShardFetchSession.LOAD_WAIT_MS - 1);
         assertThat(sessions.results).isEmpty();
@@ -94,7 +93,7 @@ class ColdPartitionTest {
     @Test
     void abortedTransactionsComeFromAColdIndex() {
         writeAborted();
-        evict();
+        it.evict();
         assertThat(fetch(new FetchReader.Consumer(true, true), 0).aborted()).hasSize(1);
     }
 
@@ -105,19 +104,38 @@ class ColdPartitionTest {
         writeAborted();
         write(4);
         it.run(it.log::flush);
-        evict();
+        it.evict();
         it.disk.pageCache().hide();
         assertThat(it.call(() -> it.partition.cleaning().dirtyPart() == null)).isTrue();
-        runLoads();
+        it.runLoads();
         it.passMs(15_000);
+        assertThat(it.call(() -> it.partition.cleaning().dirtyPart() != null)).isTrue();
+    }
+
+    /** The shard remembers only 1,024 loads that the system does not confirm. */
+    @Test
+    void compactionBecomesDueWithMoreTransactionIndexesThanLoadsAreRemembered() {
+        it.log.reconfigure(segmentsOf(200).with(new LogConfig.Compaction(true, 0, 0, Long.MAX_VALUE, 0)));
+        it.lead(1, 1);
+        for (int producer = 0; producer < 1_100; producer++) abort(producer);
+        it.run(it.log::flush);
+        it.evict();
+        it.disk.pageCache().hide();
+        assertThat(it.call(() -> it.partition.cleaning().dirtyPart() == null)).isTrue();
+        it.runLoads();
         assertThat(it.call(() -> it.partition.cleaning().dirtyPart() != null)).isTrue();
     }
 
     private void writeAborted() {
         write(1);
-        it.produce(1, Batches.transactional(7, (short) 0, 0, startMs, new byte[10]));
-        it.run(() -> it.partition.append(new ProduceRequest(Batches.marker(7, (short) 0, startMs, false),
-                AppendOrigin.COORDINATOR, 1, 1000, 1, new OneReplica.ProduceResults())));
+        abort(7);
+    }
+
+    private void abort(long producer) {
+        it.produce(1, Batches.transactional(producer, (short) 0, 0, startMs, new byte[10]));
+        it.run(() -> it.partition
+                .append(new ProduceRequest(Batches.marker(producer, (short) 0, startMs, false),
+                        AppendOrigin.COORDINATOR, 1, 1000, 1, new OneReplica.ProduceResults())));
     }
 
     @ParameterizedTest
@@ -127,12 +145,12 @@ class ColdPartitionTest {
         restart();
         if (isIndexLost)
             it.disk.truncateExternally(FIRST_SEGMENT.resolveSibling("00000000000000000000.timeindex"), 0);
-        evict();
+        it.evict();
         List<FoundOffset> found = new ArrayList<>();
         it.run(new OffsetLookup(it.shard, it.partition, new OffsetQuery(startMs + 450, 2, false, false),
                 1_000,
                 found::add)::start);
-        runLoads();
+        it.runLoads();
         assertThat(found).extracting(FoundOffset::offset).containsExactly(450L);
     }
 
@@ -141,10 +159,10 @@ class ColdPartitionTest {
         write(BATCHES);
         restart();
         it.passMs(it.log.config().retention().ms() - 500);
-        evict();
+        it.evict();
         it.run(it.partition::applyRetention);
         assertThat(it.log.logStartOffset()).isZero();
-        runLoads();
+        it.runLoads();
         assertThat(it.log.logStartOffset()).isBetween(1L, 500L);
     }
 
@@ -154,17 +172,17 @@ class ColdPartitionTest {
         it.log.reconfigure(segmentsOf(segmentMib * MIB));
         write(BATCHES);
         it.disk.flipBit(FIRST_SEGMENT, 8L * (MIB / 2));
-        evict();
+        it.evict();
         assertThat(fetch(CONSUMER, 0).bytes()).isBetween(MIB / 2 - 2 * VALUE_BYTES, MIB / 2);
     }
 
     @Test
     void shardDoesNotVerifyALoadedChunkAgain() throws IOException {
         write(BATCHES);
-        evict();
-        for (int i = 0; i < MAX_LOADS && !isCached(0); i++) {
+        it.evict();
+        for (int i = 0; i < OneReplica.MAX_LOADS && !isCached(0); i++) {
             it.consumerFetches(0, false);
-            runLoads();
+            it.runLoads();
         }
         it.disk.flipBit(FIRST_SEGMENT, 8L * (MIB / 2));
         assertThat(it.consumerFetches(0, false).bytes()).isEqualTo(MIB);
@@ -180,7 +198,7 @@ class ColdPartitionTest {
         sessions.open(at(CONSUMER, 0), new FetchParams(1, MIB, 500));
         it.run(() -> it.partition.deleteRecords(BATCHES, 0, (_, _) -> {}));
         assertThat(it.loads).isNotEmpty();
-        runLoads();
+        it.runLoads();
         assertThat(sessions.results).extracting(FetchedPartition::error)
                 .containsExactly(Errors.OFFSET_OUT_OF_RANGE);
         assertThat(it.partition.isOffline()).isFalse();
@@ -198,7 +216,7 @@ class ColdPartitionTest {
         it.passMs(5_000);
         assertThat(it.proposed).isEmpty();
         assertThat(it.log.highWatermark()).isZero();
-        runLoads();
+        it.runLoads();
         it.passMs(5_000);
         assertThat(it.proposed).as("it does not fetch after the load").hasSize(1);
     }
@@ -207,7 +225,7 @@ class ColdPartitionTest {
     void backfillIsReadAheadAndLeavesLittleInTheCache() throws IOException {
         it.log.reconfigure(segmentsOf(100 * MIB));
         write(4_700);
-        evict();
+        it.evict();
         fetch(CONSUMER, 0);
         assertThat(isCached(2)).as("after a single fetch").isFalse();
         fetch(CONSUMER, 110);
@@ -234,23 +252,6 @@ class ColdPartitionTest {
         it.lead(2, 1);
     }
 
-    private void evict() {
-        it.passMs(1_000);
-        it.run(it.log::closeFiles);
-        it.disk.pageCache().evictPages();
-        it.disk.pageCache().evictNames();
-        it.disk.pageCache()
-                .onMiss(what -> assertThat(it.shard.inShard()).as("%s on the shard", what).isFalse());
-    }
-
-    private void runLoads() {
-        for (int i = 0; !it.loads.isEmpty(); i++) {
-            assertThat(i).isLessThan(MAX_LOADS);
-            it.loads.remove().run();
-            it.passMs(0);
-        }
-    }
-
     private boolean isCached(long mebibyte) throws IOException {
         try (DiskFile file = it.disk.open(FIRST_SEGMENT, Disk.Mode.READ)) {
             return file.cachedBytes(mebibyte * MIB, MIB) == MIB;
@@ -263,7 +264,7 @@ class ColdPartitionTest {
 
     private FetchedPartition fetch(FetchReader reader, long offset) {
         ShardFetchSession session = sessions.open(at(reader, offset), new FetchParams(1, MIB, 0));
-        runLoads();
+        it.runLoads();
         it.run(session::close);
         return sessions.results.removeLast();
     }

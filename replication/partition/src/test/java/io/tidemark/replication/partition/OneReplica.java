@@ -1,5 +1,7 @@
 package io.tidemark.replication.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.replication.cold.ColdReads;
@@ -61,6 +63,8 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     /** How many tasks the I/O thread takes before it rejects one. */
     static final int MAX_IO_TASKS = 11;
+
+    static final int MAX_LOADS = 200;
 
     static final Uuid TOPIC_ID = Uuid.fromString("AAAAAAAAAAAAAAAAAAAAAQ");
 
@@ -176,6 +180,24 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         run(() -> beside.assign(
                 new PartitionRegistration(SELF, 1, 1, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3))));
         return beside;
+    }
+
+    /** Empties the caches, and fails the test when the shard needs the disk. */
+    public void evict() {
+        passMs(1_000);
+        run(log::closeFiles);
+        disk.pageCache().evictPages();
+        disk.pageCache().evictNames();
+        disk.pageCache().onMiss(what -> assertThat(shard.inShard()).as("%s on the shard", what).isFalse());
+    }
+
+    /** Runs the loads, and those that follow from them, while no time passes. */
+    public void runLoads() {
+        for (int i = 0; !loads.isEmpty(); i++) {
+            assertThat(i).as("loads in a row").isLessThan(MAX_LOADS);
+            loads.remove().run();
+            passMs(0);
+        }
     }
 
     /** Kills the process and starts it again with the content of its disk. */

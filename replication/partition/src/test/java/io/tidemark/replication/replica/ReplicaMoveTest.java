@@ -84,6 +84,35 @@ class ReplicaMoveTest {
     }
 
     @Test
+    void aLogThatIsNotCachedIsMovedAfterItsLoads() {
+        it.leading().with(10);
+        it.it.evict();
+        it.moveTo(B);
+        it.it.passMs(1_000);
+        assertThat(it.logDirectory()).isEqualTo(A);
+
+        it.it.runLoads();
+        it.untilMoved();
+        it.it.disk.pageCache().onMiss(_ -> {});
+        isAt(B);
+    }
+
+    @Test
+    void aMoveIsCancelledWhileItWaitsForALoad() {
+        it.leading().with(10);
+        it.it.evict();
+        it.moveTo(B);
+        it.it.passMs(1_000);
+        it.moveTo(A);
+        it.untilMoved();
+
+        assertThat(it.it.loads).isNotEmpty();
+        it.it.runLoads();
+        it.it.disk.pageCache().onMiss(_ -> {});
+        isAt(A);
+    }
+
+    @Test
     void leaderMovesWhileItAppends() {
         it.leading().with(40);
         begin();

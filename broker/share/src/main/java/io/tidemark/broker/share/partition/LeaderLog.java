@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.partition;
 
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.fetch.OffsetLookup;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
@@ -31,6 +32,9 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     /** The most that is read at once, unless a single batch is larger. */
     private static final int MAX_READ_BYTES = 1 << 20;
+
+    /** How long a lookup by time waits for records that are being loaded, downloaded or repaired. */
+    private static final int LOOKUP_TIMEOUT_MS = 30_000;
 
     private final Partition partition;
     private final Shard shard;
@@ -130,11 +134,7 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     @Override
     public void find(OffsetQuery query, Consumer<FoundOffset> callback) {
-        FoundOffset found = partition.findOffset(query);
-        if (found.isSearchUnfinished())
-            shard.execute(() -> find(query, callback));
-        else
-            callback.accept(found);
+        new OffsetLookup(shard, partition, query, LOOKUP_TIMEOUT_MS, callback).start();
     }
 
     // ---- changes

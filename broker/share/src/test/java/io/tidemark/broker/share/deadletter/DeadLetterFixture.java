@@ -18,16 +18,20 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.replication.cold.ColdReads;
+import io.tidemark.replication.directory.LogDirectoryRefusedException;
+import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.objectstore.DirectoryStore;
 import io.tidemark.replication.objectstore.FakeWriter;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.StoreHealth;
 import io.tidemark.replication.objectstore.Transfers;
+import io.tidemark.replication.pages.ReadThreads;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
-import io.tidemark.replication.partition.SimulatedReplicas;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.repair.DamageListener;
@@ -99,6 +103,7 @@ final class DeadLetterFixture {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedProcess process = scheduler.process("broker");
     final SimulatedShard shard = process.shard("shard");
+    private final List<SimulatedShard> shards = List.of(shard, process.shard("other"));
     final SimulatedDisk disk = new SimulatedDisk(1);
     private final SimulatedDisk remoteDisk = new SimulatedDisk(2);
     final FaultyStore remote = new FaultyStore(openStore(), 1);
@@ -128,9 +133,7 @@ final class DeadLetterFixture {
         Executor io = process.pool("io", 1, 10, MAX_IO_MS);
         images = new MetadataCache(config, null);
         replicas = new ReplicaHost(new ReplicaHost.Dependencies(config,
-                List.of(shard, process.shard("other")),
-                SimulatedReplicas.store(SELF, disk, scheduler.clock(), new SeededRandomness(1), faults, 10,
-                        LogConfig.DEFAULT, List.of(Path.of("/data"))),
+                shards, openLogs(faults, io),
                 io, scheduler.clock(), faults, images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
                 DamageListener.NONE,
                 (context, _) -> withStore(context, io)));
@@ -144,6 +147,22 @@ final class DeadLetterFixture {
                 Events.registered(OTHER, 20), Events.unfenced(OTHER, 20));
         shard.run(() -> replicas.onRegistered(10));
         topic(SOURCE, 3, sourceConfig, SELF);
+    }
+
+    private LogStore openLogs(FailingFaultHandler faults, Executor io) {
+        SeededRandomness random = new SeededRandomness(1);
+        List<LogEnvironment> owners = shards.stream()
+                .map(each -> new LogEnvironment(disk, scheduler.clock(), random, faults, 10)
+                        .with(ColdReads.of(each, disk, scheduler.clock(), _ -> new ReadThreads(io, io))))
+                .toList();
+        try {
+            return LogStore.open(new LogStore.Setup(disk, scheduler.clock(), random, faults,
+                    partition -> owners.get(ReplicaHost.shardOf(partition, owners.size())),
+                    _ -> LogConfig.DEFAULT, 1),
+                    List.of(Path.of("/data")), SELF, "cluster");
+        } catch (LogDirectoryRefusedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private ReplicaContext withStore(ReplicaContext context, Executor io) {
@@ -240,6 +259,16 @@ final class DeadLetterFixture {
         passMs(100);
         if (!results.equals(List.of(Errors.NONE)))
             throw new AssertionError("appended with " + results);
+    }
+
+    /** Empties the page cache, and fails the test when a shard reads from the disk. */
+    void evict() {
+        on(SOURCE, 0, partition -> partition.log().closeFiles());
+        disk.pageCache().evictPages();
+        disk.pageCache().onMiss(what -> {
+            if (shards.stream().anyMatch(SimulatedShard::inShard))
+                throw new AssertionError(what + " on a shard");
+        });
     }
 
     SimpleRecord record(@Nullable String key, @Nullable String value) {

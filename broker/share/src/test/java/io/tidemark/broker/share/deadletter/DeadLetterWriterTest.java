@@ -92,6 +92,18 @@ class DeadLetterWriterTest {
 
     // ---- contents
 
+    @Test
+    void aRecordThatIsNotCachedIsCopiedOnceAfterItsLoad() {
+        open(Map.of());
+        copy();
+        appendWords(0, "a", "b");
+        fixture.evict();
+        fixture.reject(0, 1, 1);
+        fixture.passMs(1_000);
+        assertThat(fixture.letters(0)).containsExactly("1 b=b!");
+        assertThat(fixture.done()).isOne();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
     void keysAndValuesAreCopiedIfTheGroupWantsThem(String codec) {

@@ -34,6 +34,8 @@ final class CopySession {
         COPY
     }
 
+    private static final int LOAD_POLL_MS = 20;
+
     private final Clock clock;
     private final PartitionCopy copy;
     private final LeaderMirroring leader;
@@ -43,6 +45,9 @@ final class CopySession {
     private long sourceStart;
     private long fetchedMs;
     private boolean isByName;
+
+    /** Whether the last comparison had to wait for a load of this log's last batch. */
+    private boolean isLoading;
 
     /** When the last fetch that has succeeded was sent, or else the session began. */
     private long checkedMs;
@@ -80,9 +85,10 @@ final class CopySession {
         return askedEpoch;
     }
 
-    /** As {@link PartitionCopy#heldMs}. */
+    /** As {@link PartitionCopy#heldMs}. A comparison that waits for the disk would discard what is fetched. */
     long heldMs() {
-        return copy.heldMs();
+        return step == Step.COMPARE && isLoading && leader.isLastBatchLoading() ? LOAD_POLL_MS
+                : copy.heldMs();
     }
 
     /** Returns the offset for a fetch that is sent now. */
@@ -169,7 +175,8 @@ final class CopySession {
         batches.skipBelow(end() - 1);
         if (batches.isEmpty())
             return isAll && batches.highWatermark() == end();
-        if (leader.isLastBatchLoading())
+        isLoading = leader.isLastBatchLoading();
+        if (isLoading)
             return false; // the next response is compared
         RecordBatch own = leader.lastBatch();
         if (own == null || batches.first().baseOffset() >= end() || batches.beginsWith(own))

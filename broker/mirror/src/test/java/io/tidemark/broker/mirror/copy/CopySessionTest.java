@@ -84,6 +84,24 @@ class CopySessionTest {
         assertThat(progress().getLogEndOffset()).isEqualTo(2);
     }
 
+    @Test
+    void nothingIsFetchedWhileTheLastBatchIsLoadedForTheComparison() {
+        CopySession session = connect(4, Map.of(3, new EpochEndOffset(3, 9)));
+        replica.followerFetches(2, 2, OWN_EPOCH);
+        replica.followerFetches(3, 2, OWN_EPOCH);
+        assertThat(replica.call(session::heldMs)).isZero();
+        replica.evict();
+
+        fetch(session, 1, 2);
+        assertThat(session.step()).isEqualTo(CopySession.Step.COMPARE);
+        assertThat(replica.call(session::heldMs)).isPositive();
+        for (int i = 0; i < 10 && replica.call(session::heldMs) > 0; i++) replica.runLoads();
+        assertThat(replica.call(session::heldMs)).isZero();
+
+        fetch(session, 1, 2);
+        assertThat(progress().getState()).isEqualTo(CopyState.DIVERGED);
+    }
+
     private CopySession connect(int sourceEpoch, Map<Integer, EpochEndOffset> epochEnds) {
         return replica.call(() -> {
             CopySession session = Objects.requireNonNull(

@@ -68,6 +68,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs broker 1 with real logs, one shard and a real listener; the test supplies its metadata. Broker 2 is
@@ -108,7 +109,7 @@ public final class TestBroker implements AutoCloseable {
     };
 
     public final NodeConfig config;
-    final MetadataCache images;
+    public final MetadataCache images;
     public final ReplicaHost host;
     public final LogStore store;
     public final RequestQuotas quotas = new RequestQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE);
@@ -120,9 +121,11 @@ public final class TestBroker implements AutoCloseable {
     private final ShardGroup shards = ShardGroup.start(1, faults);
     private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
     private final MemoryBudgets budgets;
+    private final LogEnvironment environment;
     private final ClientNetwork network;
     private final List<MetadataRecord> records = new ArrayList<>();
     private ClusterImage image = ClusterImage.EMPTY;
+    private @Nullable HeldLoads loads;
     private int topics;
     private int correlationId;
 
@@ -142,7 +145,7 @@ public final class TestBroker implements AutoCloseable {
         config = new ConfigLoader(OsDisk.INSTANCE, root).load(file).config();
         budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
         SeededRandomness random = new SeededRandomness(1);
-        LogEnvironment environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
+        environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
                 new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS,
                 new ProducerBudget(budgets.of(StateKind.PRODUCERS)));
         store = LogStore.open(new LogStore.Setup(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
@@ -306,6 +309,19 @@ public final class TestBroker implements AutoCloseable {
     public long endOf(String topic, int partition) {
         return Objects.requireNonNull(store.log(new TopicPartition(topic, partition)))
                 .logEndOffset();
+    }
+
+    /** Makes reads of the broker's only partition wait for the disk until {@link #releaseLoads}. */
+    public void evict(String topic) {
+        loads = onShard(() -> {
+            Objects.requireNonNull(store.log(new TopicPartition(topic, 0))).closeFiles();
+            return new HeldLoads(environment, shards.shard(0), io);
+        });
+    }
+
+    /** Waits until a read needs the disk, and lets it and all later ones proceed. */
+    public void releaseLoads() throws InterruptedException {
+        Waits.until("a load", () -> onShard(Objects.requireNonNull(loads)::release));
     }
 
     private <T> T onShard(Supplier<T> task) {

@@ -98,6 +98,21 @@ class ReplicatedSchemaLogTest {
     }
 
     @Test
+    void aLogThatWaitsForTheDiskIsNotTakenForAnEmptyOne() throws Exception {
+        broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        Objects.requireNonNull(new SchemaTopic(context).leader()).produce(connect(), 0, NOOP).join();
+        broker.evict(SchemaTopic.NAME);
+        SchemaLog log = new ReplicatedSchemaLog(context);
+
+        SchemaLog.Chunk first = log.next().join();
+        assertThat(first.records().records()).isEmpty();
+        assertThat(first.isLast()).isFalse();
+
+        broker.releaseLoads();
+        Waits.until("the record", () -> log.next().join().end().offset() == 1);
+    }
+
+    @Test
     void aTopicThatIsCreatedAgainIsNotMixedWithItsPredecessor() throws Exception {
         Uuid first = broker.topic(SchemaTopic.NAME, 1, COMPACT);
         SchemaStore store = newStore();

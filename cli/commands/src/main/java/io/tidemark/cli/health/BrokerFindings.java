@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Judges brokers that do not serve, with what their absence means for partitions: one finding for all brokers in the
@@ -66,7 +67,7 @@ final class BrokerFindings {
         if (condition == BrokerCondition.DOWN || condition == BrokerCondition.STOPPED)
             effects.addAll(lostVotes(ids));
         return new HealthFinding(code(condition), severity, subject, sinceMs, problem(absent),
-                String.join(" ", effects), remedy(condition, absent)).about(List.copyOf(ids))
+                String.join(" ", effects), remedy(absent)).about(List.copyOf(ids))
                 .affecting(PartitionNames.of(affected.stream().map(PartitionHealth::partition).toList()));
     }
 
@@ -119,10 +120,17 @@ final class BrokerFindings {
                 QuorumFindings.mayFail((int) left - led.majority())));
     }
 
-    private static String remedy(BrokerCondition condition, List<BrokerState> absent) {
-        if (absent.size() > PartitionNames.MAX_EXAMPLES)
-            return BrokerState.remedy(condition, "these brokers");
-        return BrokerState.remedy(condition,
-                Wording.named("broker", absent.stream().map(BrokerState::id).toList()));
+    private static String remedy(List<BrokerState> absent) {
+        return Stream.of(false, true)
+                .map(mayBeRunning -> absent.stream().filter(each -> each.mayBeRunning() == mayBeRunning)
+                        .toList())
+                .filter(alike -> !alike.isEmpty()).map(alike -> alike.getFirst().remedy(named(alike, absent)))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String named(List<BrokerState> some, List<BrokerState> all) {
+        if (some.size() > PartitionNames.MAX_EXAMPLES)
+            return some.size() == all.size() ? "these brokers" : some.size() + " of these brokers";
+        return Wording.named("broker", some.stream().map(BrokerState::id).toList());
     }
 }

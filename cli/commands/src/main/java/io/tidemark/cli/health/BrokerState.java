@@ -8,8 +8,14 @@ import org.jspecify.annotations.Nullable;
  * @param sinceMs how long it has been unavailable, in milliseconds; null if unknown, or if it serves
  * @param detail why it does not respond, as the end of a sentence, or why it is not ready, in whole sentences; may be
  *     empty
+ * @param mayBeRunning whether it is down although nothing shows that its process has ended
  */
-public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinceMs, String detail) {
+public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinceMs, String detail,
+        boolean mayBeRunning) {
+    BrokerState(int id, BrokerCondition condition, @Nullable Long sinceMs, String detail) {
+        this(id, condition, sinceMs, detail, false);
+    }
+
     /** Says why partitions miss a replica on this broker, as a clause. */
     String clause() {
         String broker = "broker " + id;
@@ -42,8 +48,10 @@ public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinc
         };
     }
 
-    /** What to do about brokers in this condition, named as in "broker 2" or "brokers 2 and 3". */
-    static String remedy(BrokerCondition condition, String named) {
+    /** What to do about brokers in this state, named as in "broker 2" or "brokers 2 and 3". */
+    String remedy(String named) {
+        if (mayBeRunning)
+            return remedyForSilent(named);
         return switch (condition) {
             case SERVING -> "";
             case NOT_READY -> "Wait until " + named + " can serve; the log shows the progress.";
@@ -58,6 +66,13 @@ public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinc
     }
 
     String remedy() {
-        return remedy(condition, "broker " + id);
+        return remedy("broker " + id);
+    }
+
+    /** What to do about nodes that may be frozen or cut off. */
+    static String remedyForSilent(String named) {
+        return Wording.sentence(named)
+                + " may still be running: check the machine, its disks and the network. A node "
+                + "that was frozen or cut off rejoins by itself; restart one that stays silent.";
     }
 }

@@ -49,7 +49,9 @@ public final class BrokerStates {
                     ? isStopping ? BrokerCondition.STOPPED : BrokerCondition.DOWN
                     : isMetadataOld || failure.reason() == Reason.REFUSED ? BrokerCondition.DOWN
                             : BrokerCondition.UNREACHABLE;
-            return new BrokerState(node.id(), condition, sinceMs, failure.detail());
+            return new BrokerState(node.id(), condition, sinceMs, failure.detail(),
+                    condition == BrokerCondition.DOWN && failure.reason() != Reason.REFUSED
+                            && failure.reason() != Reason.UNKNOWN_HOST);
         }
         if (!isFenced)
             return new BrokerState(node.id(), BrokerCondition.SERVING, null, "");

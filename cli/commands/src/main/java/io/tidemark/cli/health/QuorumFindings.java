@@ -37,7 +37,7 @@ final class QuorumFindings {
                 + ": no leader can be replaced and nothing can be changed, and what is shown here is the state of "
                 + (silentMs == null ? "an earlier time" : Wording.duration(silentMs) + " ago") + ".";
         return new HealthFinding("noMajority", Severity.OUTAGE, Subject.CLUSTER, silentMs, problem,
-                cause(lost, down), remedy(lost, down) + EMPTY_DISKS);
+                cause(lost, down), remedy(lost, down, brokers) + EMPTY_DISKS);
     }
 
     private static String cause(Lost lost, List<Integer> down) {
@@ -50,10 +50,12 @@ final class QuorumFindings {
                 + voters + ".";
     }
 
-    private static String remedy(Lost lost, List<Integer> down) {
+    private static String remedy(Lost lost, List<Integer> down, BrokerStates brokers) {
         int needed = lost.voters().size() / 2 + 1 - (lost.voters().size() - down.size());
         if (down.isEmpty() || lost.voters().isEmpty() || needed < 1)
             return "Start the controllers that are down, and check the network between them; more than half of them must run.";
+        if (down.stream().allMatch(id -> brokers.get(id).mayBeRunning()))
+            return BrokerState.remedyForSilent(Wording.named("node", down));
         return down.size() == needed ? "Start " + Wording.named("node", down) + " again."
                 : "Start " + needed + " of them again, preferably all.";
     }

@@ -47,6 +47,24 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void aFrozenBrokerIsNotSaidToHaveStopped() {
+        ClusterFixture cluster = new ClusterFixture().dead(2, 40_000).silent(2);
+        assertThat(only(cluster.findings()).code()).isEqualTo("brokerDown");
+        assertThat(only(cluster.findings()).remedy()).startsWith("Broker 2 may still be running")
+                .doesNotContain("Start");
+
+        assertThat(only(cluster.dead(3, 40_000).findings()).remedy())
+                .contains("Start broker 3 again", "Broker 2 may still be running");
+    }
+
+    @Test
+    void frozenControllersAreNotSaidToHaveStopped() {
+        assertThat(new ClusterFixture().silent(2).silent(3).quorum(new Lost(40_000L, List.of(1, 2, 3)))
+                .findings().getFirst().remedy()).startsWith("Nodes 2 and 3 may still be running")
+                .doesNotContain("Start");
+    }
+
+    @Test
     void aDeadBrokerThatStopsWritesIsAnOutage() {
         HealthFinding finding = only(
                 new ClusterFixture().topic("orders", 2, 1, 1).dead(2, 40_000).dead(3, 90_000)

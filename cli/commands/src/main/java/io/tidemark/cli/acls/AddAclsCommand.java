@@ -28,7 +28,7 @@ final class AddAclsCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         List<AclBinding> wanted = selection.toAdd();
         AclList added;
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             Set<AclBinding> existing = new HashSet<>(clusterClient.acls(ResourcePatternFilter.ANY));
             added = AclList.of(wanted.stream().filter(each -> !existing.contains(each)).toList());
             if (!isDryRun && !added.acls().isEmpty())

@@ -31,7 +31,7 @@ final class RemoveAclsCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         selection.checkToRemove();
         AclList removed;
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             removed = AclList.of(clusterClient.acls(ResourcePatternFilter.ANY).stream()
                     .filter(selection::isToRemove).toList());
             if (removed.acls().isEmpty())

@@ -32,7 +32,7 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        String outcome = ClusterWait.until(() -> options.query(this::unregister), _ -> Optional.empty(),
+        String outcome = ClusterWait.until(() -> options.change(this::unregister), _ -> Optional.empty(),
                 patience, err());
         out().println(outcome);
         return 0;

@@ -26,6 +26,12 @@ final class ClientTimeouts {
         return combine(defaults, given, CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG);
     }
 
+    /** Returns the setting that gives a request all of an admin operation's time, unless the operator has set its own. */
+    static Map<String, Object> forSingleRequest(Map<String, Object> ofAdmin, Map<String, Object> given) {
+        Object operation = ofAdmin.get(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG);
+        return operation == null || given.containsKey(REQUEST) ? Map.of() : Map.of(REQUEST, operation);
+    }
+
     /** Returns the settings of a producer. */
     static Map<String, Object> forProducer(Map<String, Object> defaults, Map<String, Object> given) {
         Map<String, Object> withRequest = new HashMap<>(defaults);

@@ -74,11 +74,10 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Connects to a cluster; the settings are those of Kafka's clients, with bootstrap servers or controllers. */
     static ClusterClient connect(Map<String, Object> settings) throws CommandException {
-        return connect(settings, false);
+        return connect(settings, ClientPurpose.GENERAL);
     }
 
-    /** @param avoidsStuckServers whether the admin client begins at a {@link ResponsiveServer} */
-    static ClusterClient connect(Map<String, Object> settings, boolean avoidsStuckServers)
+    static ClusterClient connect(Map<String, Object> settings, ClientPurpose purpose)
             throws CommandException {
         String servers = String.valueOf(settings.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                 settings.get(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG)));
@@ -88,8 +87,10 @@ public final class ClusterClient implements AutoCloseable {
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, RESPONSE_TIMEOUT_MS,
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, RESPONSE_TIMEOUT_MS / 3,
                 AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false), settings);
+        if (purpose == ClientPurpose.CHANGE)
+            forAdmin.putAll(ClientTimeouts.forSingleRequest(forAdmin, settings));
         try {
-            if (avoidsStuckServers && servers.contains(","))
+            if (purpose != ClientPurpose.GENERAL && servers.contains(","))
                 responsive(servers, settings).ifPresent(each -> forAdmin.replace(
                         CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                         Utils.formatAddress(each.host(), each.port())));

@@ -57,6 +57,11 @@ public class ConnectionOptions {
         return ClusterClient.connect(settings(moreSettings));
     }
 
+    /** Connects for a change, whose request must not be sent again only because its response is late. */
+    public ClusterClient connectForChange() throws CommandException {
+        return ClusterClient.connect(settings(Map.of()), ClientPurpose.CHANGE);
+    }
+
     /** Connects to controllers, which serve only some requests of the admin client. */
     public ClusterClient connectToControllers(String controllers) throws CommandException {
         Map<String, Object> settings = settings(
@@ -133,9 +138,16 @@ public class ConnectionOptions {
         }
     }
 
+    /** As {@link #query}, on a client {@linkplain #connectForChange for a change}. */
+    public <T> T change(Query<T> change) throws CommandException {
+        try (ClusterClient client = connectForChange()) {
+            return change.run(client);
+        }
+    }
+
     /** As {@link #query}, for a cluster in which some bootstrap servers may hang. */
     public <T> T diagnose(Query<T> query) throws CommandException {
-        try (ClusterClient client = ClusterClient.connect(settings(Map.of()), true)) {
+        try (ClusterClient client = ClusterClient.connect(settings(Map.of()), ClientPurpose.DIAGNOSIS)) {
             return query.run(client);
         }
     }

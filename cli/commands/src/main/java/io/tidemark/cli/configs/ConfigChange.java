@@ -148,7 +148,7 @@ public final class ConfigChange {
     /** Makes the change, and prints the settings before and after it. */
     void run(ClusterOptions options, boolean dryRun, PrintWriter out) throws CommandException {
         Table table = new Table("CONFIG", "BEFORE", "AFTER");
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             preview(clusterClient).forEach(each -> table.row(each.name(), each.before(), each.after()));
             apply(clusterClient, dryRun);
         }

@@ -33,7 +33,7 @@ final class ElectPreferredCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         List<Outcome> outcomes;
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             List<Candidate> candidates = partitions.read(clusterClient, spec.commandLine()).stream()
                     .filter(each -> each.leader() != each.preferred()).toList();
             outcomes = dryRun ? candidates.stream().map(ElectPreferredCommand::expect).toList()

@@ -40,7 +40,7 @@ final class ElectUncleanCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         if (partitions.topic == null)
             throw usageError("Specify a topic with --topic");
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             List<Candidate> candidates = partitions.read(clusterClient, spec.commandLine()).stream()
                     .filter(each -> !each.hasLeader()).toList();
             print(candidates);

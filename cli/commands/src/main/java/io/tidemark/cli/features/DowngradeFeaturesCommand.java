@@ -21,7 +21,7 @@ final class DowngradeFeaturesCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             FeatureLevels.read(clusterClient).update(clusterClient, levels, UpgradeType.SAFE_DOWNGRADE,
                     dryRun,
                     out());

@@ -23,7 +23,7 @@ final class UpgradeFeaturesCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             FeatureLevels features = FeatureLevels.read(clusterClient);
             Map<String, Integer> wanted = levels.isEmpty() ? features.possibleUpgrades() : levels;
             if (wanted.isEmpty())

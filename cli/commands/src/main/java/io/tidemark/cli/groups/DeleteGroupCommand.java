@@ -33,7 +33,7 @@ final class DeleteGroupCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         Set<String> topicsLeft;
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             KnownGroup group = KnownGroup.read(clusterClient, name);
             topicsLeft = internalTopics(clusterClient, group);
             if (dryRun || !isSure) {

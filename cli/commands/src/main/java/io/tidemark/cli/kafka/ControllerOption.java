@@ -30,4 +30,9 @@ public final class ControllerOption {
                     "Specify either --bootstrap-server or --bootstrap-controller");
         return options.connectToControllers(controllers);
     }
+
+    /** As {@link #connect}, but to brokers {@linkplain ConnectionOptions#connectForChange for a change}. */
+    public ClusterClient connectForChange(ConnectionOptions options) throws CommandException {
+        return isGiven() ? connect(options) : options.connectForChange();
+    }
 }

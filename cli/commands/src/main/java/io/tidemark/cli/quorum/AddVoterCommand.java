@@ -26,7 +26,7 @@ final class AddVoterCommand extends ConnectingCommand {
         ControllerFile controller = ControllerFile.read(file);
         int id = controller.voter().nodeId();
         int voters;
-        try (ClusterClient client = options.connect()) {
+        try (ClusterClient client = options.connectForChange()) {
             QuorumState quorum = QuorumCommand.read(client);
             if (quorum.voter(id).isPresent())
                 throw new CommandException(

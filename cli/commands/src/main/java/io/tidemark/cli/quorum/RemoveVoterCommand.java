@@ -21,7 +21,7 @@ final class RemoveVoterCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         int voters;
-        try (ClusterClient client = options.connect()) {
+        try (ClusterClient client = options.connectForChange()) {
             QuorumState quorum = QuorumCommand.read(client);
             Member voter = quorum.voter(id).orElseThrow(() -> new CommandException(
                     "Controller " + id + " is not a voter; 'tidemark quorum describe' lists the voters"));

@@ -32,7 +32,7 @@ record QuotaChange(ClientQuotaEntity entity, SortedMap<String, @Nullable Double>
         Map<String, Double> before;
         List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
         values.forEach((key, value) -> operations.add(new ClientQuotaAlteration.Op(key, value)));
-        try (ClusterClient cluster = options.connect()) {
+        try (ClusterClient cluster = options.connectForChange()) {
             before = QuotaEntities.of(cluster, entity);
             cluster.await(cluster.admin().alterClientQuotas(
                     List.of(new ClientQuotaAlteration(entity, operations)),

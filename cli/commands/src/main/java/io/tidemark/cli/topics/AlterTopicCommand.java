@@ -62,7 +62,7 @@ final class AlterTopicCommand extends ConnectingCommand {
         }
         Table table = new Table("SETTING", "BEFORE", "AFTER");
         boolean hasMorePartitions;
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             int before = clusterClient.topic(name, AclOperation.ALTER).partitions().size();
             hasMorePartitions = partitions != null && partitions != before;
             if (partitions != null)

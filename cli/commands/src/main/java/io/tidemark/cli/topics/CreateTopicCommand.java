@@ -63,7 +63,7 @@ final class CreateTopicCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         NewTopic topic = new NewTopic(name, Optional.ofNullable(partitions), Optional.ofNullable(replicas))
                 .configs(configs);
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             CreateTopicsResult created = clusterClient.admin().createTopics(List.of(topic),
                     new CreateTopicsOptions().validateOnly(dryRun));
             out().println(result(clusterClient, created));

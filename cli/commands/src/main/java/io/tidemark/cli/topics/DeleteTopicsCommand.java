@@ -35,7 +35,7 @@ final class DeleteTopicsCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             List<TopicPartition> partitions = new ArrayList<>();
             for (String name : names)
                 partitions.addAll(TopicPartitions.of(clusterClient.topic(name, AclOperation.DELETE)));

@@ -47,7 +47,7 @@ final class AddUserCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         List<ScramMechanism> chosen = chosenMechanisms();
         ClientConfig clientConfig = clientConfig();
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             UserCredentials credentials = new UserCredentials(clusterClient);
             if (!credentials.mechanisms(user).isEmpty())
                 throw new CommandException(

@@ -28,7 +28,7 @@ final class RemoveUserCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         int rules;
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             UserCredentials credentials = new UserCredentials(clusterClient);
             List<ScramMechanism> mechanisms = credentials.required(user);
             if (!dryRun)

@@ -26,7 +26,7 @@ final class SetPasswordCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connectForChange()) {
             UserCredentials credentials = new UserCredentials(clusterClient);
             List<ScramMechanism> mechanisms = credentials.required(user);
             if (!dryRun)

@@ -30,6 +30,12 @@ class ClientTimeoutsTest {
     }
 
     @Test
+    void aSingleRequestHasAllTheTimeUnlessTheOperatorLimitsIt() {
+        assertThat(ClientTimeouts.forSingleRequest(ADMIN, Map.of())).isEqualTo(Map.of(REQUEST, 15_000));
+        assertThat(ClientTimeouts.forSingleRequest(ADMIN, Map.of(REQUEST, "5000"))).isEmpty();
+    }
+
+    @Test
     void aDeliveryHasTimeToLinger() {
         assertThat(ClientTimeouts.forProducer(Map.of(REQUEST, 15_000, DELIVERY, 30_000),
                 Map.of("linger.ms", "20000"))).containsEntry(DELIVERY, 50_000);

@@ -76,7 +76,8 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
         rules.checkAction(action, Map.of("--principal", Set.of(LIST), "--force", Set.of(REMOVE)));
         if (!action.equals(LIST))
             check(rules, action);
-        try (ClusterClient clusterClient = controllers.connect(options)) {
+        try (ClusterClient clusterClient = action.equals(LIST) ? controllers.connect(options)
+                : controllers.connectForChange(options)) {
             switch (action) {
                 case LIST -> list(clusterClient);
                 case ADD -> add(clusterClient);

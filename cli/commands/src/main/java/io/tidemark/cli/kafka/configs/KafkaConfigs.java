@@ -80,7 +80,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
             throw rules.usageError("--alter needs --add-config, --add-config-file or --delete-config");
         if (entities.stream().anyMatch(each -> each.name() == null))
             throw rules.usageError("--alter needs the name of the entity, or --entity-default");
-        try (ClusterClient clusterClient = controllers.connect(options)) {
+        try (ClusterClient clusterClient = controllers.connectForChange(options)) {
             alter(clusterClient, entities, changes);
         }
         out().println(confirmation(entities.getFirst()));

@@ -58,7 +58,7 @@ public final class KafkaLeaderElection extends ConnectingCommand implements Opti
         Set<TopicPartition> partitions = partitions();
         Map<TopicPartition, Optional<Throwable>> outcomes = new TreeMap<>(TopicPartitions.BY_NAME);
         outcomes.putAll(options
-                .query(client -> client.await(client.admin().electLeaders(type, partitions).partitions())));
+                .change(client -> client.await(client.admin().electLeaders(type, partitions).partitions())));
         print(outcomes);
         long failed = outcomes.values().stream().filter(KafkaLeaderElection::hasFailed).count();
         if (failed > 0)

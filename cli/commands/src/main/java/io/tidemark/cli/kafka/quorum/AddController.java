@@ -37,7 +37,7 @@ final class AddController extends ConsoleCommand {
         Uuid directoryId = directoryId(config.metadataLogDir());
         Set<RaftVoterEndpoint> endpoints = endpoints(config);
         if (!dryRun) {
-            try (ClusterClient clusterClient = tool.connect()) {
+            try (ClusterClient clusterClient = tool.connectForChange()) {
                 clusterClient.await(
                         clusterClient.admin().addRaftVoter(config.nodeId(), directoryId, endpoints).all());
             }

@@ -38,4 +38,8 @@ public final class KafkaMetadataQuorum extends ConnectingCommand implements Opti
     public Integer call() {
         throw usageError("Specify a subcommand: describe, add-controller or remove-controller");
     }
+
+    ClusterClient connectForChange() throws CommandException {
+        return controllers.connectForChange(options);
+    }
 }

@@ -34,7 +34,7 @@ final class RemoveController extends ConsoleCommand {
     public Integer call() throws CommandException {
         Uuid directory = directory();
         if (!dryRun) {
-            try (ClusterClient clusterClient = tool.connect()) {
+            try (ClusterClient clusterClient = tool.connectForChange()) {
                 clusterClient.await(clusterClient.admin().removeRaftVoter(controllerId, directory).all());
             }
         }

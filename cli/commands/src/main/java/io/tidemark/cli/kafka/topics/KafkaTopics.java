@@ -125,7 +125,8 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
         OptionRules rules = new OptionRules(spec);
         String action = rules.one(CREATE, LIST, DESCRIBE, ALTER, DELETE);
         check(rules, action);
-        try (ClusterClient clusterClient = options.connect()) {
+        boolean isQuery = action.equals(LIST) || action.equals(DESCRIBE);
+        try (ClusterClient clusterClient = isQuery ? options.connect() : options.connectForChange()) {
             switch (action) {
                 case CREATE -> create(clusterClient);
                 case LIST -> names(clusterClient).forEach(out()::println);

@@ -11,6 +11,7 @@ import io.tidemark.sim.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -24,6 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowQuorumTest {
     /** Longer than the timeout of a request and than the lease of a leader that has just started. */
     private static final int FREEZE_MS = 4_000;
+
+    /** An election may take five terms, each with six fsyncs of up to a second. */
+    private static final Duration ELECTION_PATIENCE = Duration.ofSeconds(90);
 
     private record Site(RaftMember member, ImpairedVolume volume, DelayingRelay relay) {
         TinyController controller() {
@@ -61,11 +65,16 @@ class SlowQuorumTest {
         Await.until("all know the voters",
                 () -> sites.stream()
                         .allMatch(each -> each.controller().image().quorum().voters().size() == size));
-        return active();
+        Site leader = active();
+        // A follower may apply an entry that the others have committed before its own fsync has begun.
+        long endOffset = leader.controller().image().endOffset();
+        Await.until("the followers have stored all entries", () -> leader.member().node().members().progress()
+                .stream().filter(each -> each.endOffset() >= endOffset).count() == size - 1);
+        return leader;
     }
 
     private Site active() throws InterruptedException {
-        Await.until("a controller is active",
+        Await.until("a controller is active", ELECTION_PATIENCE,
                 () -> sites.stream().anyMatch(each -> each.controller().isActive()));
         return sites.stream().filter(each -> each.controller().isActive()).findFirst().orElseThrow();
     }

@@ -48,8 +48,8 @@ record NodeLayout(int id, Path directory, int clientPort, int controllerPort, in
         all.setProperty("default.replication.factor", Integer.toString(cluster.size()));
         all.setProperty("group.initial.rebalance.delay.ms", "0");
         all.setProperty("num.shards", "1");
-        // A test acts on the node that leaderOf has returned, so only a failure may move a leader.
-        all.setProperty("auto.leader.rebalance.enable", "false");
+        // A test acts on the node that leaderOf has returned, so preferred leaders return as late as in Kafka.
+        all.setProperty("leader.imbalance.check.interval.seconds", "300");
         all.putAll(settings);
         all.setProperty("node.id", Integer.toString(id));
         all.setProperty("process.roles", "broker,controller");

@@ -69,12 +69,12 @@ class TidemarkExtensionIT {
     }
 
     @Test
-    void leadersDoNotMoveByThemselves() throws Exception {
+    void preferredLeadersDoNotReturnInTheMiddleOfAShortTest() throws Exception {
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", TIDEMARK.bootstrapServers()))) {
             assertThat(admin.describeConfigs(List.of(broker)).all().get().values())
-                    .extracting(config -> config.get("auto.leader.rebalance.enable").value())
-                    .containsExactly("false");
+                    .extracting(config -> config.get("leader.imbalance.check.interval.seconds").value())
+                    .containsExactly("300");
         }
     }
 

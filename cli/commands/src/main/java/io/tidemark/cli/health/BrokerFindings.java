@@ -121,8 +121,8 @@ final class BrokerFindings {
     }
 
     private static String remedy(List<BrokerState> absent) {
-        return Stream.of(false, true)
-                .map(mayBeRunning -> absent.stream().filter(each -> each.mayBeRunning() == mayBeRunning)
+        return Stream.of(BrokerState.SilenceCause.values())
+                .map(cause -> absent.stream().filter(each -> each.silence() == cause)
                         .toList())
                 .filter(alike -> !alike.isEmpty()).map(alike -> alike.getFirst().remedy(named(alike, absent)))
                 .collect(Collectors.joining(" "));

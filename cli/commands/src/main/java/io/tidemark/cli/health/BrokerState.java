@@ -8,17 +8,29 @@ import org.jspecify.annotations.Nullable;
  * @param sinceMs how long it has been unavailable, in milliseconds; null if unknown, or if it serves
  * @param detail why it does not respond, as the end of a sentence, or why it is not ready, in whole sentences; may be
  *     empty
- * @param mayBeRunning whether it is down although nothing shows that its process has ended
  */
-public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinceMs, String detail,
-        boolean mayBeRunning) {
+public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinceMs, String detail, SilenceCause silence) {
+    /** What is known about a broker that does not answer, beyond its condition. */
+    enum SilenceCause {
+        NONE,
+        /** It is down, although nothing shows that its process has ended. */
+        FROZEN_OR_CUT_OFF,
+        STALLED_DISK
+    }
+
     BrokerState(int id, BrokerCondition condition, @Nullable Long sinceMs, String detail) {
-        this(id, condition, sinceMs, detail, false);
+        this(id, condition, sinceMs, detail, SilenceCause.NONE);
+    }
+
+    boolean mayBeRunning() {
+        return silence != SilenceCause.NONE;
     }
 
     /** Says why partitions miss a replica on this broker, as a clause. */
     String clause() {
         String broker = "broker " + id;
+        if (silence == SilenceCause.STALLED_DISK)
+            return broker + " does not answer while it waits for its disk";
         return switch (condition) {
             case SERVING -> broker + " is available";
             case NOT_READY -> broker + " answers, but is not ready for clients";
@@ -50,7 +62,9 @@ public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinc
 
     /** What to do about brokers in this state, named as in "broker 2" or "brokers 2 and 3". */
     String remedy(String named) {
-        if (mayBeRunning)
+        if (silence == SilenceCause.STALLED_DISK)
+            return "Check the volumes of " + named + "; the replicas catch up by themselves when the disk responds.";
+        if (mayBeRunning())
             return remedyForSilent(named);
         return switch (condition) {
             case SERVING -> "";

@@ -1,5 +1,6 @@
 package io.tidemark.cli.health;
 
+import io.tidemark.cli.health.BrokerState.SilenceCause;
 import io.tidemark.cli.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.cli.cluster.NodeStatusResult.Reason;
 import io.tidemark.common.status.NodeStatusResponse;
@@ -23,7 +24,7 @@ public final class BrokerStates {
         Map<Integer, UnavailableBroker> unavailable = unavailable(cluster);
         BrokerStates states = new BrokerStates();
         for (ObservedNode node : cluster.nodes())
-            states.states.put(node.id(), state(node, unavailable.get(node.id()), cluster.isMetadataOld()));
+            states.states.put(node.id(), state(node, unavailable.get(node.id()), cluster));
         return states;
     }
 
@@ -39,7 +40,7 @@ public final class BrokerStates {
     }
 
     private static BrokerState state(ObservedNode node, @Nullable UnavailableBroker unavailable,
-            boolean isMetadataOld) {
+            ObservedCluster cluster) {
         Long sinceMs = unavailable != null && unavailable.hasSinceMs() ? (Long) unavailable.getSinceMs()
                 : null;
         boolean isFenced = node.isFenced() || unavailable != null;
@@ -47,11 +48,10 @@ public final class BrokerStates {
         if (node.result() instanceof NotAnswered failure) {
             BrokerCondition condition = isFenced
                     ? isStopping ? BrokerCondition.STOPPED : BrokerCondition.DOWN
-                    : isMetadataOld || failure.reason() == Reason.REFUSED ? BrokerCondition.DOWN
+                    : cluster.isMetadataOld() || failure.reason() == Reason.REFUSED ? BrokerCondition.DOWN
                             : BrokerCondition.UNREACHABLE;
             return new BrokerState(node.id(), condition, sinceMs, failure.detail(),
-                    condition == BrokerCondition.DOWN && failure.reason() != Reason.REFUSED
-                            && failure.reason() != Reason.UNKNOWN_HOST);
+                    silence(condition, failure.reason(), cluster.isStalledBroker(node.id())));
         }
         if (!isFenced)
             return new BrokerState(node.id(), BrokerCondition.SERVING, null, "");
@@ -61,6 +61,14 @@ public final class BrokerStates {
         return new BrokerState(node.id(),
                 isStopping ? BrokerCondition.SHUTTING_DOWN : BrokerCondition.NOT_READY, sinceMs,
                 String.join(" ", status.getNotReadyBecauseList()));
+    }
+
+    private static SilenceCause silence(BrokerCondition condition, Reason reason, boolean hasStalledDisk) {
+        if (condition == BrokerCondition.STOPPED || reason == Reason.REFUSED || reason == Reason.UNKNOWN_HOST)
+            return SilenceCause.NONE;
+        if (hasStalledDisk)
+            return SilenceCause.STALLED_DISK;
+        return condition == BrokerCondition.DOWN ? SilenceCause.FROZEN_OR_CUT_OFF : SilenceCause.NONE;
     }
 
     /** The state of a broker, which need not exist. */

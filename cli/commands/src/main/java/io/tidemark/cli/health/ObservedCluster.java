@@ -65,6 +65,11 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
                 .anyMatch(each -> each.getNodeId() == id && each.getMetadataLog() && each.getStalled());
     }
 
+    /** Returns whether one of a broker's log directories does not respond. */
+    boolean isStalledBroker(int id) {
+        return slowDisks().stream().anyMatch(each -> each.getNodeId() == id && !each.getMetadataLog() && each.getStalled());
+    }
+
     /** The brokers that get no new replicas. */
     public List<Integer> cordoned() {
         BrokerPlacements placements = placements();

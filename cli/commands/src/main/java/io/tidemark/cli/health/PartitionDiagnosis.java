@@ -91,7 +91,7 @@ final class PartitionDiagnosis {
                 .get(new ReplicaKey(partition.topic(), partition.partition(), id));
         Long sinceMs = known != null && known.hasSinceMs() ? (Long) known.getSinceMs() : null;
         BrokerState broker = brokers.get(id);
-        if (!broker.condition().isAvailable())
+        if (!broker.condition().isAvailable() || broker.silence() == BrokerState.SilenceCause.STALLED_DISK)
             return new OnUnavailableBroker(broker, sinceMs);
         String failedDirectory = failedDirectory(partition, id);
         if (failedDirectory != null)

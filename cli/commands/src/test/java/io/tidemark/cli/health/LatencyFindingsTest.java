@@ -40,4 +40,13 @@ class LatencyFindingsTest {
         assertThat(cluster.dead(3, 3_000).findings()).extracting(HealthFinding::code)
                 .containsExactly("diskStalled", "brokerDown");
     }
+
+    @Test
+    void theNetworkIsNotBlamedForABrokerThatWaitsForItsDisk() {
+        report(1, 3).setStalled(true);
+
+        assertThat(cluster.topic("orders", 1, 1, 1, 2).silent(3).findings()).extracting(HealthFinding::text)
+                .hasSizeGreaterThan(1)
+                .allSatisfy(text -> assertThat(text).contains("disk").doesNotContain("network", "answers"));
+    }
 }

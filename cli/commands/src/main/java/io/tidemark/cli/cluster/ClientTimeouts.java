@@ -26,10 +26,17 @@ final class ClientTimeouts {
         return combine(defaults, given, CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG);
     }
 
-    /** Returns the setting that gives a request all of an admin operation's time, unless the operator has set its own. */
-    static Map<String, Object> forSingleRequest(Map<String, Object> ofAdmin, Map<String, Object> given) {
-        Object operation = ofAdmin.get(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG);
-        return operation == null || given.containsKey(REQUEST) ? Map.of() : Map.of(REQUEST, operation);
+    /**
+     * Returns the setting that gives a request two thirds of an admin operation's time, unless the operator has set its own.
+     * The rest is for another broker, in case the first has frozen.
+     */
+    static Map<String, Object> forChange(Map<String, Object> ofAdmin, Map<String, Object> given) {
+        try {
+            long operationMs = number(ofAdmin, CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG);
+            return operationMs == 0 || given.containsKey(REQUEST) ? Map.of() : Map.of(REQUEST, (int) (operationMs * 2 / 3));
+        } catch (NumberFormatException placeholder) {
+            return Map.of();
+        }
     }
 
     /** Returns the settings of a producer. */

@@ -88,7 +88,7 @@ public final class ClusterClient implements AutoCloseable {
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, RESPONSE_TIMEOUT_MS / 3,
                 AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false), settings);
         if (purpose == ClientPurpose.CHANGE)
-            forAdmin.putAll(ClientTimeouts.forSingleRequest(forAdmin, settings));
+            forAdmin.putAll(ClientTimeouts.forChange(forAdmin, settings));
         try {
             if (purpose != ClientPurpose.GENERAL && servers.contains(","))
                 responsive(servers, settings).ifPresent(each -> forAdmin.replace(

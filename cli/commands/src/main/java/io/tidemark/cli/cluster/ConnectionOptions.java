@@ -57,7 +57,7 @@ public class ConnectionOptions {
         return ClusterClient.connect(settings(moreSettings));
     }
 
-    /** Connects for a change, whose request must not be sent again only because its response is late. */
+    /** Connects for a change, whose request is sent again as late as possible. */
     public ClusterClient connectForChange() throws CommandException {
         return ClusterClient.connect(settings(Map.of()), ClientPurpose.CHANGE);
     }

@@ -30,9 +30,9 @@ class ClientTimeoutsTest {
     }
 
     @Test
-    void aSingleRequestHasAllTheTimeUnlessTheOperatorLimitsIt() {
-        assertThat(ClientTimeouts.forSingleRequest(ADMIN, Map.of())).isEqualTo(Map.of(REQUEST, 15_000));
-        assertThat(ClientTimeouts.forSingleRequest(ADMIN, Map.of(REQUEST, "5000"))).isEmpty();
+    void aChangeHasTwoThirdsOfTheTimeUnlessTheOperatorLimitsIt() {
+        assertThat(ClientTimeouts.forChange(ADMIN, Map.of())).isEqualTo(Map.of(REQUEST, 10_000));
+        assertThat(ClientTimeouts.forChange(ADMIN, Map.of(REQUEST, "5000"))).isEmpty();
     }
 
     @Test

@@ -40,7 +40,7 @@ class CreateTopicCommandTest {
 
     /** Kafka's client sends a request again after the timeout that it has written into it. */
     @Test
-    void aChangeIsNotSentAgainWhileTheCommandHasTime(@TempDir Path folder) throws IOException {
+    void aChangeGetsMostOfTheCommandsTimeBeforeItIsSentAgain(@TempDir Path folder) throws IOException {
         Path config = Files.writeString(folder.resolve("client"),
                 "default.api.timeout.ms=" + COMMAND_TIMEOUT_MS);
         try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {

@@ -1,5 +1,6 @@
 package io.tidemark.replication.directory;
 
+import java.util.function.Predicate;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;
@@ -82,11 +83,15 @@ final class LogDirectories {
         return cordoned.contains(path);
     }
 
-    /** The online directories for new logs. Cordoned ones are the last resort: an assigned replica must be created. */
+    /** The online directories for new logs. Stalled and then cordoned ones are the last resort: an assigned replica must be created. */
     List<LogDirectory> usable() {
         List<LogDirectory> online = all().stream().filter(each -> each.failure() == null).toList();
-        List<LogDirectory> open = online.stream().filter(each -> !isCordoned(each.path())).toList();
-        return open.isEmpty() ? online : open;
+        return preferring(each -> !each.writes().isStalled(), preferring(each -> !isCordoned(each.path()), online));
+    }
+
+    private static List<LogDirectory> preferring(Predicate<LogDirectory> condition, List<LogDirectory> candidates) {
+        List<LogDirectory> matching = candidates.stream().filter(condition).toList();
+        return matching.isEmpty() ? candidates : matching;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tidemark.replication.directory;
 
+import io.tidemark.common.port.write.DirectoryWrites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,6 +69,23 @@ class LogStoreTest {
         try (LogStore store = open("a", "b", "c")) {
             for (int i = 0; i < 9; i++) store.create(new TopicPartition("t", i), TOPIC_ID);
             assertThat(store.directories()).extracting(LogDirectory::logCount).containsExactly(3, 3, 3);
+        }
+    }
+
+    @Test
+    void aStalledDirectoryGetsNewLogsOnlyIfThereIsNoOther() throws Exception {
+        DirectoryWrites stalled = new DirectoryWrites() {
+            @Override
+            public long stalledMs() {
+                return 5_000;
+            }
+        };
+        try (LogStore store = open("a", "b")) {
+            store.directories().getFirst().paceBy(stalled);
+            for (int i = 0; i < 4; i++) store.create(new TopicPartition("t", i), TOPIC_ID);
+            store.directories().getLast().paceBy(stalled);
+            store.create(new TopicPartition("t", 4), TOPIC_ID);
+            assertThat(store.directories()).extracting(LogDirectory::logCount).containsExactly(1, 4);
         }
     }
 

@@ -225,11 +225,12 @@ final class CurrentRole implements LogJobs.Owner {
         local.writes().await();
     }
 
-    /** A blocked disk delays acknowledgements and reads; this repeats them when it continues. */
+    /** A blocked disk delays acknowledgements and reads; this repeats them when it continues. A follower sends its readers away. */
     private void watchDisk() {
         if (isAwaitingDisk || !local.writes().isBlocked())
             return;
         isAwaitingDisk = true;
+        pending.fetches().wake();
         local.writes().whenUnblocked(() -> {
             isAwaitingDisk = false;
             checkLag(true);

@@ -47,13 +47,19 @@ final class PartitionReads {
         if (error != Errors.NONE)
             return FetchedPartition.failed(error);
         if (!(now instanceof Leader leader))
-            return read(local, fetch, atLeastOneBatch);
+            return serveAsFollower(local, fetch, atLeastOneBatch);
         EpochEndOffset end = leader.endOfUncopiedEpoch(fetch.lastFetchedEpoch());
         if (end == null)
             return leader.fetch(fetch, atLeastOneBatch, isNew);
         FetchedPartition divergence = checkLastFetched(local.log(), fetch, end);
         return divergence != null ? divergence
                 : leader.fetch(fetch.withoutLastFetchedEpoch(), atLeastOneBatch, isNew);
+    }
+
+    /** A follower whose disk hangs gets no new records. Its readers would wait for them without asking the leader. */
+    private static FetchedPartition serveAsFollower(LocalReplica local, PartitionFetch fetch, boolean atLeastOneBatch) {
+        return local.writes().isBlocked() || local.writes().isStalled() ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
+                : read(local, fetch, atLeastOneBatch);
     }
 
     /** Reads for a reader whose leader epoch has been checked. */

@@ -122,4 +122,15 @@ class SlowDiskTest implements DirectoryWrites {
         it.passMs(300);
         assertThat(it.proposed).hasSize(1);
     }
+
+    /** Old versions of librdkafka send no leader epoch, so only an error makes them look for the new leader. */
+    @Test
+    void formerLeaderSendsConsumersAwayWhileItsDiskHangs() {
+        isBlocked = true;
+        assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NONE);
+        it.follow(2, 2);
+        assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        unblock();
+        assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NONE);
+    }
 }

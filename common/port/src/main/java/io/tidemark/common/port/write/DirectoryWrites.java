@@ -8,6 +8,9 @@ import java.util.function.Consumer;
 public interface DirectoryWrites {
     DirectoryWrites UNLIMITED = new DirectoryWrites() {};
 
+    /** Less than the stall after which leaders move by default. */
+    long STALLED_AFTER_MS = 1_000;
+
     /** Returns how fast each partition may write now: infinitely while the disk keeps up, and not at all at its limit. */
     default double bytesPerMs() {
         return Double.POSITIVE_INFINITY;
@@ -52,6 +55,11 @@ public interface DirectoryWrites {
     /** Returns for how long writers have waited for the disk without any progress. Safe on any thread. */
     default long stalledMs() {
         return 0;
+    }
+
+    /** Returns whether readers and new logs are better off elsewhere. Safe on any thread. */
+    default boolean isStalled() {
+        return stalledMs() >= STALLED_AFTER_MS;
     }
 
     /** Sets the listener for errors that occur after their write has returned. It is called on any thread. */

@@ -62,7 +62,7 @@ final class BackpressureFindings {
                         .about(List.of(leader, slow)))
                 .orElseGet(() -> new HealthFinding("writersHeldBack", Severity.NOTICE, Subject.broker(leader),
                         null, problem,
-                        "They send faster than the followers copy." + writer,
+                        "They send faster than the disks write or the followers copy." + writer,
                         "This is normal during a bulk load. If other writers wait too long, limit the heavy one with "
                                 + "'tidemark quotas set', or spread the load over more partitions and brokers.")
                         .about(List.of(leader)))

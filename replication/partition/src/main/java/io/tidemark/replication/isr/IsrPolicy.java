@@ -118,7 +118,7 @@ final class IsrPolicy {
             if (silent == null)
                 break;
             long silentMs = nowMs - Math.max(silent.lastSeenMs(), sinceMs);
-            if (silentMs < context.silence().allowedMs(silent, isNewPartition, nowMs)
+            if (silentMs < context.silence().allowedMs(silent, mayWaitForDisk(silent), nowMs)
                     && !isKnownSilent(silent))
                 break;
             if (!context.cluster().haveControllersAnsweredSince(silent.lastSeenMs()))
@@ -126,6 +126,11 @@ final class IsrPolicy {
             left = left.minus(silent.brokerId());
         }
         return left;
+    }
+
+    /** A follower may still be creating the log of a new partition, and its disk probably has the same load as this one. */
+    private boolean mayWaitForDisk(ReplicaProgress follower) {
+        return (isNewPartition && follower.logEndOffset() == ReplicaProgress.UNKNOWN) || local.writes().isUnderHeavyLoad();
     }
 
     private boolean isKnownSilent(ReplicaProgress follower) {

@@ -64,15 +64,13 @@ final class SilenceAllowance {
         }
     }
 
-    /** @param isNewPartition whether it has its first leader, so that followers may still be creating their logs */
-    long allowedMs(ReplicaProgress member, boolean isNewPartition, long nowMs) {
-        long usualMs = usualMs(member, isNewPartition, nowMs);
+    long allowedMs(ReplicaProgress member, boolean mayWaitForDisk, long nowMs) {
+        long usualMs = usualMs(member, mayWaitForDisk, nowMs);
         return Math.clamp(usualMs * starvation.allowanceMs() / limits.quickLagMs(), usualMs, limits.replicaLagTimeMaxMs());
     }
 
-    private long usualMs(ReplicaProgress member, boolean isNewPartition, long nowMs) {
-        boolean isStarting = isNewPartition && member.logEndOffset() == ReplicaProgress.UNKNOWN;
-        if (isStarting || nowMs < activeUntilMs.getOrDefault(member.brokerId(), Long.MIN_VALUE))
+    private long usualMs(ReplicaProgress member, boolean mayWaitForDisk, long nowMs) {
+        if (mayWaitForDisk || nowMs < activeUntilMs.getOrDefault(member.brokerId(), Long.MIN_VALUE))
             return limits.stallMs();
         return Math.clamp(nowMs < slowestExpiryMs ? SLOWDOWN * slowestFetchMs : 0, limits.quickLagMs(),
                 limits.stallMs());

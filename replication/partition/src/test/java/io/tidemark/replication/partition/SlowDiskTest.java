@@ -22,6 +22,12 @@ class SlowDiskTest implements DirectoryWrites {
     private final List<Runnable> listeners = new ArrayList<>();
     private double bytesPerMs = Double.POSITIVE_INFINITY;
     private boolean isBlocked;
+    private boolean isUnderHeavyLoad;
+
+    @Override
+    public boolean isUnderHeavyLoad() {
+        return isUnderHeavyLoad;
+    }
 
     @Override
     public double bytesPerMs() {
@@ -132,5 +138,17 @@ class SlowDiskTest implements DirectoryWrites {
         assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         unblock();
         assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void heavyLoadOfOtherPartitionsGivesASilentFollowerMoreTime() {
+        isUnderHeavyLoad = true;
+        it.lead(2, 1, 2);
+        it.followerFetches(2, 0, 2);
+        new TestWrite(it.partition, ProduceRequest.ALL, 100).admit(it);
+        it.passMs(2_400);
+        assertThat(it.proposed).isEmpty();
+        it.passMs(300);
+        assertThat(it.proposed).hasSize(1);
     }
 }

@@ -16,6 +16,11 @@ public interface DirectoryWrites {
         return Double.POSITIVE_INFINITY;
     }
 
+    /** Returns whether so much has been written recently that single writes may block for a moment. Safe on any thread. */
+    default boolean isUnderHeavyLoad() {
+        return false;
+    }
+
     /**
      * Returns whether writes of the calling shard have returned without being complete. A crash would lose them, so the shard
      * must acknowledge nothing in this directory, and reading them would block it.

@@ -129,6 +129,11 @@ final class PacedDirectory implements DirectoryWrites {
     }
 
     @Override
+    public boolean isUnderHeavyLoad() {
+        return writeBack.isUnderHeavyLoad();
+    }
+
+    @Override
     public long stalledMs() {
         long ms = Math.max(writeBack.stalledMs(), awaitedFlushes.stalledMs());
         for (WriteQueue each : queues)

@@ -46,6 +46,7 @@ final class WriteBack {
     private final long limitBytes;
     private final long pieceBytes;
     private final PendingWork pieces;
+    private final HeavyLoadDetector load;
     private final Queue<DirtyTail> tails = new ConcurrentLinkedQueue<>();
     private final AtomicLong dirtyBytes = new AtomicLong();
     private final AtomicInteger workers = new AtomicInteger();
@@ -58,6 +59,7 @@ final class WriteBack {
         this.limitBytes = limitBytes;
         pieceBytes = Math.min(MAX_PIECE_BYTES, Long.highestOneBit(limitBytes / PIECES_PER_LIMIT));
         pieces = new PendingWork(clock);
+        load = new HeavyLoadDetector(clock);
     }
 
     void appended(DirtyTail tail, long bytes) {
@@ -75,6 +77,11 @@ final class WriteBack {
         double pressure = 2.0 * dirty / limitBytes - 1;
         return pressure >= 1 ? 0
                 : MAX_BYTES_PER_MS * StrictMath.pow(MIN_BYTES_PER_MS / MAX_BYTES_PER_MS, pressure);
+    }
+
+    /** As {@link DirectoryWrites#isUnderHeavyLoad}. */
+    boolean isUnderHeavyLoad() {
+        return load.isHeavy() || Double.isFinite(bytesPerMs());
     }
 
     /** A piece that takes long is no stall while writers can still use the page cache. */
@@ -112,6 +119,7 @@ final class WriteBack {
         if (tail.bytes.addAndGet(-bytes) > 0)
             tails.add(tail);
         startWorker();
+        load.written(bytes);
         pieces.run(() -> write(tail.file, position, bytes));
         dirtyBytes.addAndGet(-bytes);
     }

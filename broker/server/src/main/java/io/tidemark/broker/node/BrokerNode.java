@@ -1,7 +1,5 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.controller.call.AdaptiveTimeouts;
-import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.console.ConsoleService;
@@ -33,6 +31,8 @@ import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StateKind;
+import io.tidemark.controller.call.AdaptiveTimeouts;
+import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.client.BrokerDescription;
 import io.tidemark.controller.client.ClientEnvironment;
 import io.tidemark.controller.client.ControllerClient;

@@ -1,14 +1,16 @@
 package io.tidemark.broker.node;
 
-import java.util.ArrayDeque;
-import org.junit.jupiter.api.BeforeEach;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Queue;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class DiskProbeTest {
     private static final Path FIRST = Path.of("/first");
     private static final Path SECOND = Path.of("/second");
@@ -20,7 +22,8 @@ class DiskProbeTest {
 
     @BeforeEach
     void open() throws Exception {
-        probe = new DiskProbe(disk, EmptyLogStores.open(disk, clock, FIRST, SECOND).directories(), clock, thread::add, _ -> {});
+        probe = new DiskProbe(disk, EmptyLogStores.open(disk, clock, FIRST, SECOND).directories(), clock,
+                thread::add, _ -> {});
     }
 
     @Test

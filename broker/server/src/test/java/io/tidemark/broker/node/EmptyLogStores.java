@@ -2,16 +2,17 @@ package io.tidemark.broker.node;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
-import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.common.port.FaultHandler;
-import java.util.List;
-import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.directory.LogDirectoryRefusedException;
-import io.tidemark.replication.log.segment.LogEnvironment;
-import io.tidemark.replication.directory.LogStore;
-import java.nio.file.Path;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.replication.directory.LogDirectoryRefusedException;
+import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
+import java.nio.file.Path;
+import java.util.List;
+
 /** Opens log directories for tests that need no logs. */
 final class EmptyLogStores {
     private EmptyLogStores() {}
@@ -20,7 +21,8 @@ final class EmptyLogStores {
         Randomness random = new SeededRandomness(1);
         FaultHandler faults = new FailingFaultHandler();
         LogEnvironment owner = new LogEnvironment(disk, clock, random, faults, 1);
-        return LogStore.open(new LogStore.Setup(disk, clock, random, faults, _ -> owner, _ -> LogConfig.DEFAULT, 1),
+        return LogStore.open(
+                new LogStore.Setup(disk, clock, random, faults, _ -> owner, _ -> LogConfig.DEFAULT, 1),
                 List.of(directories), 1, "cluster");
     }
 }

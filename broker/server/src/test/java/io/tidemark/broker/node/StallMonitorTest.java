@@ -1,26 +1,29 @@
 package io.tidemark.broker.node;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import io.tidemark.common.metadata.image.ClusterDelta;
-import io.tidemark.common.port.Disk;
-import io.tidemark.common.metadata.image.Events;
-import io.tidemark.sim.FailingFaultHandler;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.broker.replica.MetadataCache;
-import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.config.NodeConfigs;
-import java.nio.file.Path;
-import io.tidemark.sim.SeededRandomness;
-import java.util.concurrent.Semaphore;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.port.StopRequest;
+import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
-import io.tidemark.common.port.StopRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
+
 @Timeout(30)
 class StallMonitorTest {
     private static final int SELF = 1;
@@ -30,16 +33,20 @@ class StallMonitorTest {
     private final ShardGroup shards = ShardGroup.start(1, faults);
     private final SimulatedClock clock = new SimulatedClock();
     private final StuckShardDetector detector = new StuckShardDetector(shards.all(), clock, _ -> 0);
-    private final MetadataCache images = new MetadataCache(NodeConfigs.of("process.roles=broker", "node.id=" + SELF,
-            "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
-            "controller.listener.names=CONTROLLER"), null);
+    private final MetadataCache images = new MetadataCache(
+            NodeConfigs.of("process.roles=broker", "node.id=" + SELF,
+                    "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
+                    "controller.listener.names=CONTROLLER"),
+            null);
     private final Semaphore mayContinue = new Semaphore(0);
     private StallMonitor monitor;
 
     @BeforeEach
     void blockTheShardOfAServingBroker() throws Exception {
         Disk disk = new SimulatedDisk(1);
-        monitor = new StallMonitor(new NodeEnvironment(disk, clock, new SeededRandomness(1), faults, LogLevels.NONE, "1.0", new StopRequest()),
+        monitor = new StallMonitor(
+                new NodeEnvironment(disk, clock, new SeededRandomness(1), faults, LogLevels.NONE, "1.0",
+                        new StopRequest()),
                 detector, EmptyLogStores.open(disk, clock, Path.of("/data")), images, List.of());
         apply(Events.registered(SELF, EPOCH));
         apply(Events.unfenced(SELF, EPOCH));
@@ -59,9 +66,9 @@ class StallMonitorTest {
 
     @Test
     void aStuckBrokerKeepsReportingWhileItIsUnfenced() {
-        assertThat(monitor.report().getStuckMs()).isZero();
+        assertThat(reportedStuckMs()).isZero();
         clock.advanceMs(20_000);
-        assertThat(monitor.report().getStuckMs()).isEqualTo(20_000);
+        assertThat(reportedStuckMs()).isEqualTo(20_000);
         assertThat(images.stuckMs()).isEqualTo(20_000);
     }
 
@@ -74,7 +81,11 @@ class StallMonitorTest {
         detector.whenDrained(drained::release);
         mayContinue.release();
         drained.acquire();
-        assertThat(monitor.report().getStuckMs()).isZero();
+        assertThat(reportedStuckMs()).isZero();
+    }
+
+    private long reportedStuckMs() {
+        return Objects.requireNonNull(monitor.report()).getStuckMs();
     }
 
     private void apply(MetadataRecord event) {

@@ -33,7 +33,8 @@ final class ClientTimeouts {
     static Map<String, Object> forChange(Map<String, Object> ofAdmin, Map<String, Object> given) {
         try {
             long operationMs = number(ofAdmin, CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG);
-            return operationMs == 0 || given.containsKey(REQUEST) ? Map.of() : Map.of(REQUEST, (int) (operationMs * 2 / 3));
+            return operationMs == 0 || given.containsKey(REQUEST) ? Map.of()
+                    : Map.of(REQUEST, (int) (operationMs * 2 / 3));
         } catch (NumberFormatException placeholder) {
             return Map.of();
         }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param detail why it does not respond, as the end of a sentence, or why it is not ready, in whole sentences; may be
  *     empty
  */
-public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinceMs, String detail, SilenceCause silence) {
+public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinceMs, String detail,
+        SilenceCause silence) {
     /** What is known about a broker that does not answer, beyond its condition. */
     enum SilenceCause {
         NONE,
@@ -63,7 +64,8 @@ public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinc
     /** What to do about brokers in this state, named as in "broker 2" or "brokers 2 and 3". */
     String remedy(String named) {
         if (silence == SilenceCause.STALLED_DISK)
-            return "Check the volumes of " + named + "; the replicas catch up by themselves when the disk responds.";
+            return "Check the volumes of " + named
+                    + "; the replicas catch up by themselves when the disk responds.";
         if (mayBeRunning())
             return remedyForSilent(named);
         return switch (condition) {

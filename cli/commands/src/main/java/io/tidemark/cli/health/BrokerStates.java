@@ -1,8 +1,8 @@
 package io.tidemark.cli.health;
 
-import io.tidemark.cli.health.BrokerState.SilenceCause;
 import io.tidemark.cli.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.cli.cluster.NodeStatusResult.Reason;
+import io.tidemark.cli.health.BrokerState.SilenceCause;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.UnavailableBroker;
 import java.util.Collection;

@@ -67,7 +67,8 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
 
     /** Returns whether one of a broker's log directories does not respond. */
     boolean isStalledBroker(int id) {
-        return slowDisks().stream().anyMatch(each -> each.getNodeId() == id && !each.getMetadataLog() && each.getStalled());
+        return slowDisks().stream()
+                .anyMatch(each -> each.getNodeId() == id && !each.getMetadataLog() && each.getStalled());
     }
 
     /** The brokers that get no new replicas. */

@@ -36,7 +36,8 @@ class BackpressureFindingsTest {
     void aWithheldWriterIsNotMentioned() {
         hold(0);
 
-        assertThat(onlyNotice().cause()).isEqualTo("They send faster than the disks write or the followers copy.");
+        assertThat(onlyNotice().cause())
+                .isEqualTo("They send faster than the disks write or the followers copy.");
     }
 
     @Test

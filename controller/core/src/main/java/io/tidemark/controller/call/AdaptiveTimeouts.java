@@ -1,12 +1,13 @@
 package io.tidemark.controller.call;
 
+import com.google.protobuf.Message;
 import io.tidemark.common.port.Clock;
-import java.util.function.Consumer;
+import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.delay.DelayAllowance;
 import java.util.HashMap;
 import java.util.Map;
-import com.google.protobuf.Message;
-import io.tidemark.common.port.Outcome;
+import java.util.function.Consumer;
+
 /**
  * Extends short timeouts while a controller responds slowly. With a fixed one, no call to a busy or distant controller would
  * ever succeed. This does not delay a failover, since callers ask the other voters while they wait. Confined to the caller's
@@ -36,7 +37,8 @@ public final class AdaptiveTimeouts implements ControllerCalls {
             calls.call(nodeId, request, timeoutMs, callback);
             return;
         }
-        DelayAllowance delay = delays.computeIfAbsent(nodeId, _ -> new DelayAllowance(clock, MAX_TIMEOUT_MS, HALF_LIFE_MS));
+        DelayAllowance delay = delays.computeIfAbsent(nodeId,
+                _ -> new DelayAllowance(clock, MAX_TIMEOUT_MS, HALF_LIFE_MS));
         long sentMs = clock.monotonicMs();
         calls.call(nodeId, request, Math.min(MAX_TIMEOUT_MS, timeoutMs + delay.allowanceMs()), outcome -> {
             // A controller that cannot be reached is not slow.

@@ -1,12 +1,12 @@
 package io.tidemark.controller.node;
 
-import io.tidemark.controller.call.AdaptiveTimeouts;
-import io.tidemark.common.port.Clock;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.identity.Admission.Verdict;
 import io.tidemark.controller.identity.AdmissionRound;
 import io.tidemark.controller.identity.BootstrapSearch;
@@ -58,7 +58,8 @@ final class ControllerAdmission {
      * @param memberships creates what removes the vote of a lost disk
      * @param missingLog searches the log of a node that the cluster knows by another directory
      */
-    ControllerAdmission(Shard shard, Clock clock, RpcTransport transport, ControllerIdentity identity, NodeConfig config,
+    ControllerAdmission(Shard shard, Clock clock, RpcTransport transport, ControllerIdentity identity,
+            NodeConfig config,
             Supplier<OwnMembership> memberships, Supplier<MissingLogErrors> missingLog) {
         this.shard = shard;
         this.clock = clock;
@@ -121,7 +122,8 @@ final class ControllerAdmission {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport,
                 number -> BootstrapSearch.address(servers, number), CONNECT_TIMEOUT_MS);
         CompletableFuture<List<Voter>> findVoters = BootstrapSearch
-                .ofController(shard, new AdaptiveTimeouts(calls, clock), servers, transport.handshake()::hello, identity.nodeId(),
+                .ofController(shard, new AdaptiveTimeouts(calls, clock), servers,
+                        transport.handshake()::hello, identity.nodeId(),
                         rejectionTimeoutMs)
                 .begin();
         try {
@@ -160,7 +162,8 @@ final class ControllerAdmission {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport, this::address,
                 CONNECT_TIMEOUT_MS);
         Set<Integer> ids = voters.stream().map(Voter::nodeId).collect(Collectors.toSet());
-        AdmissionRound rounds = new AdmissionRound(shard, new AdaptiveTimeouts(calls, clock), transport.handshake(), identity, ids,
+        AdmissionRound rounds = new AdmissionRound(shard, new AdaptiveTimeouts(calls, clock),
+                transport.handshake(), identity, ids,
                 reported, verdict -> {
                     calls.close();
                     result.complete(verdict);

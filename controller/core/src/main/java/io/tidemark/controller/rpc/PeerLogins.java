@@ -8,7 +8,6 @@ import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.sasl.LoginExchange;
 import io.tidemark.common.sasl.LoginOrigin;
-import io.tidemark.common.sasl.LoginPlugins;
 import io.tidemark.common.sasl.LoginProgress;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.sasl.NodeLogin;

@@ -1,13 +1,14 @@
 package io.tidemark.controller.call;
 
-import java.util.function.Consumer;
-import io.tidemark.controller.call.HelloRequest;
-import java.util.stream.LongStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.Message;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.sim.SimulatedClock;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class AdaptiveTimeoutsTest {
     private static final Outcome<Message> TIMED_OUT = new Outcome.Unknown<>("no response");
 

@@ -117,7 +117,8 @@ final class LossyCalls implements ControllerCalls {
             return;
         }
         if (losesResponses && server.connection == null) {
-            shard.schedule(CONNECT_TIMEOUT_MS, () -> callback.accept(new Outcome.NotDone<>("connection timed out")));
+            shard.schedule(CONNECT_TIMEOUT_MS,
+                    () -> callback.accept(new Outcome.NotDone<>("connection timed out")));
             return;
         }
         Pending call = new Pending(server, callback);

@@ -1,8 +1,8 @@
 package io.tidemark.controller.client;
 
-import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.Voter;
+import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.pull.AuthoritativeLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,8 @@ final class SessionWorld extends ClientWorld implements SessionListener {
 
     SessionWorld(long seed, String clusterId) {
         super(seed);
-        ClientEnvironment environment = new ClientEnvironment(shard, new AdaptiveTimeouts(calls, scheduler.clock()), scheduler.clock(),
+        ClientEnvironment environment = new ClientEnvironment(shard,
+                new AdaptiveTimeouts(calls, scheduler.clock()), scheduler.clock(),
                 random.fork("client"),
                 process.pool("pool", 1, 10, 3), faults);
         List<Listener> listeners = List.of(

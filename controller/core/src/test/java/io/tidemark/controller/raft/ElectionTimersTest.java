@@ -1,6 +1,5 @@
 package io.tidemark.controller.raft;
 
-import io.tidemark.common.port.delay.TimerLag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -9,6 +8,7 @@ import com.alipay.sofa.jraft.util.timer.Timer;
 import com.alipay.sofa.jraft.util.timer.TimerTask;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.Voter;
+import io.tidemark.common.port.delay.TimerLag;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.controller.raft;
 
-import io.tidemark.common.port.delay.TimerLag;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.delay.TimerLag;
 import io.tidemark.sim.SimulatedClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -51,7 +51,8 @@ class RpcControllerCallsTest {
     private final List<Outcome<Message>> outcomes = new CopyOnWriteArrayList<>();
     private volatile @Nullable InetSocketAddress address;
     private @Nullable RaftRpcServer port;
-    private final RpcControllerCalls calls = new RpcControllerCalls(callerShard, transport(0), _ -> address, CONNECT_TIMEOUT_MS);
+    private final RpcControllerCalls calls = new RpcControllerCalls(callerShard, transport(0), _ -> address,
+            CONNECT_TIMEOUT_MS);
 
     /** Answers a ForwardRequest with its own body; any other call, or an empty body, gets no response. */
     private static final class Controller implements CallServer {
@@ -70,8 +71,10 @@ class RpcControllerCallsTest {
             shard.requireOwner(this);
             open.add(connection);
             if (request instanceof HelloRequest)
-                shard.schedule(helloDelayMs, () -> reply.accept(HelloResponse.newBuilder().setStatus(welcome).setRefusal("You are not of us.")
-                        .setNodeId(CONTROLLER).build()));
+                shard.schedule(helloDelayMs,
+                        () -> reply.accept(
+                                HelloResponse.newBuilder().setStatus(welcome).setRefusal("You are not of us.")
+                                        .setNodeId(CONTROLLER).build()));
             else if (request instanceof ForwardRequest forward && !forward.getBody().isEmpty())
                 reply.accept(ForwardResponse.newBuilder().setBody(forward.getBody()).build());
             else

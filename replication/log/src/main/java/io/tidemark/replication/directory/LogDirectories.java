@@ -1,23 +1,23 @@
 package io.tidemark.replication.directory;
 
-import java.util.function.Predicate;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Collections;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,10 +86,12 @@ final class LogDirectories {
     /** The online directories for new logs. Stalled and then cordoned ones are the last resort: an assigned replica must be created. */
     List<LogDirectory> usable() {
         List<LogDirectory> online = all().stream().filter(each -> each.failure() == null).toList();
-        return preferring(each -> !each.writes().isStalled(), preferring(each -> !isCordoned(each.path()), online));
+        return preferring(each -> !each.writes().isStalled(),
+                preferring(each -> !isCordoned(each.path()), online));
     }
 
-    private static List<LogDirectory> preferring(Predicate<LogDirectory> condition, List<LogDirectory> candidates) {
+    private static List<LogDirectory> preferring(Predicate<LogDirectory> condition,
+            List<LogDirectory> candidates) {
         List<LogDirectory> matching = candidates.stream().filter(condition).toList();
         return matching.isEmpty() ? candidates : matching;
     }
@@ -101,7 +103,9 @@ final class LogDirectories {
      * @throws LogOfflineException if no directory is online
      */
     LogDirectory reserve(@Nullable LogDirectory preferred) {
-        return reserved.updateAndGet(others -> Stream.concat(others.stream(), Stream.of(choose(preferred, others))).toList()).getLast();
+        return reserved.updateAndGet(
+                others -> Stream.concat(others.stream(), Stream.of(choose(preferred, others))).toList())
+                .getLast();
     }
 
     void release(LogDirectory directory) {
@@ -116,7 +120,9 @@ final class LogDirectories {
         List<LogDirectory> usable = usable();
         if (preferred != null && usable.contains(preferred))
             return preferred;
-        return usable.stream().min(Comparator.comparingInt(each -> each.logCount() + Collections.frequency(reservations, each)))
+        return usable.stream()
+                .min(Comparator
+                        .comparingInt(each -> each.logCount() + Collections.frequency(reservations, each)))
                 .orElseThrow(() -> new LogOfflineException(opened.keySet().iterator().next(),
                         new IOException("all log directories are offline")));
     }

@@ -1,6 +1,5 @@
 package io.tidemark.replication.directory;
 
-import io.tidemark.common.port.write.DirectoryWrites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Retention;

@@ -130,7 +130,8 @@ final class IsrPolicy {
 
     /** A follower may still be creating the log of a new partition, and its disk probably has the same load as this one. */
     private boolean mayWaitForDisk(ReplicaProgress follower) {
-        return (isNewPartition && follower.logEndOffset() == ReplicaProgress.UNKNOWN) || local.writes().isUnderHeavyLoad();
+        return (isNewPartition && follower.logEndOffset() == ReplicaProgress.UNKNOWN)
+                || local.writes().isUnderHeavyLoad();
     }
 
     private boolean isKnownSilent(ReplicaProgress follower) {

@@ -1,9 +1,9 @@
 package io.tidemark.replication.isr;
 
+import com.carrotsearch.hppc.IntLongHashMap;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.common.port.delay.TimerLag;
-import io.tidemark.common.port.Clock;
-import com.carrotsearch.hppc.IntLongHashMap;
 import io.tidemark.replication.replica.ReplicationLimits;
 
 /**
@@ -66,7 +66,8 @@ final class SilenceAllowance {
 
     long allowedMs(ReplicaProgress member, boolean mayWaitForDisk, long nowMs) {
         long usualMs = usualMs(member, mayWaitForDisk, nowMs);
-        return Math.clamp(usualMs * starvation.allowanceMs() / limits.quickLagMs(), usualMs, limits.replicaLagTimeMaxMs());
+        return Math.clamp(usualMs * starvation.allowanceMs() / limits.quickLagMs(), usualMs,
+                limits.replicaLagTimeMaxMs());
     }
 
     private long usualMs(ReplicaProgress member, boolean mayWaitForDisk, long nowMs) {

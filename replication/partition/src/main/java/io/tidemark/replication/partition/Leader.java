@@ -400,7 +400,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     }
 
     private void onTimer(long lateMs) {
-        boolean isPause = lateMs > context.limits().quickLagMs() / STALL_DIVISOR || local.writes().isBlocked();
+        boolean isPause = lateMs > context.limits().quickLagMs() / STALL_DIVISOR
+                || local.writes().isBlocked();
         if (isPause)
             isr.stalled();
         isr.timerFired(lateMs, isPause);

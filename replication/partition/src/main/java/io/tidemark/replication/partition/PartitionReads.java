@@ -57,8 +57,10 @@ final class PartitionReads {
     }
 
     /** A follower whose disk hangs gets no new records. Its readers would wait for them without asking the leader. */
-    private static FetchedPartition serveAsFollower(LocalReplica local, PartitionFetch fetch, boolean atLeastOneBatch) {
-        return local.writes().isBlocked() || local.writes().isStalled() ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
+    private static FetchedPartition serveAsFollower(LocalReplica local, PartitionFetch fetch,
+            boolean atLeastOneBatch) {
+        return local.writes().isBlocked() || local.writes().isStalled()
+                ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
                 : read(local, fetch, atLeastOneBatch);
     }
 

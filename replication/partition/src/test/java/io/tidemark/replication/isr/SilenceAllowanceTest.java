@@ -1,10 +1,12 @@
 package io.tidemark.replication.isr;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.port.delay.TimerLag;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.sim.SimulatedClock;
 import org.junit.jupiter.api.Test;
-import io.tidemark.common.port.delay.TimerLag;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class SilenceAllowanceTest {
     private static final ReplicationLimits LIMITS = ReplicationLimits.DEFAULT;
 

@@ -1,7 +1,8 @@
 package io.tidemark.common.port.write;
 
-import java.util.concurrent.atomic.AtomicReference;
 import io.tidemark.common.port.Clock;
+import java.util.concurrent.atomic.AtomicReference;
+
 /** Tells whether a disk has recently been written at a high rate. Safe on any thread, without a lock. */
 final class HeavyLoadDetector {
     /** A load is heavy if it writes this much within {@link #PERIOD_MS}: an eighth of a small cloud volume's rate. */
@@ -14,7 +15,8 @@ final class HeavyLoadDetector {
     private record CountedPeriod(long endMs, long bytes) {}
 
     private final Clock clock;
-    private final AtomicReference<CountedPeriod> period = new AtomicReference<>(new CountedPeriod(Long.MIN_VALUE, 0));
+    private final AtomicReference<CountedPeriod> period = new AtomicReference<>(
+            new CountedPeriod(Long.MIN_VALUE, 0));
     private volatile long heavyUntilMs = Long.MIN_VALUE;
 
     HeavyLoadDetector(Clock clock) {
@@ -23,8 +25,9 @@ final class HeavyLoadDetector {
 
     void written(long bytes) {
         long nowMs = clock.monotonicMs();
-        CountedPeriod current = period.updateAndGet(last -> nowMs < last.endMs ? new CountedPeriod(last.endMs, last.bytes + bytes)
-                : new CountedPeriod(nowMs + PERIOD_MS, bytes));
+        CountedPeriod current = period
+                .updateAndGet(last -> nowMs < last.endMs ? new CountedPeriod(last.endMs, last.bytes + bytes)
+                        : new CountedPeriod(nowMs + PERIOD_MS, bytes));
         if (current.bytes >= HEAVY_BYTES)
             heavyUntilMs = nowMs + MEMORY_MS;
     }

@@ -1,8 +1,8 @@
 package io.tidemark.common.port.delay;
 
-import io.tidemark.common.port.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.Clock;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,10 @@
 package io.tidemark.common.port.write;
 
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Clock;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 
 class HeavyLoadDetectorTest implements Clock {
     private final HeavyLoadDetector load = new HeavyLoadDetector(this);

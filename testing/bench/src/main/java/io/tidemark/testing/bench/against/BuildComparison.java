@@ -1,8 +1,5 @@
 package io.tidemark.testing.bench.against;
 
-import java.util.stream.Collectors;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.load.LoadTopic;
@@ -18,6 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Runs three nodes of each of two builds, and measures the hot paths on them in turns. Both are started several times,
@@ -80,7 +80,8 @@ public final class BuildComparison {
     }
 
     private static String logDirectories(Path first) {
-        return IntStream.range(0, LOG_DIRECTORIES).mapToObj(each -> each == 0 ? first.toString() : first + "." + each)
+        return IntStream.range(0, LOG_DIRECTORIES)
+                .mapToObj(each -> each == 0 ? first.toString() : first + "." + each)
                 .collect(Collectors.joining(",", "log.dirs=", "\n"));
     }
 

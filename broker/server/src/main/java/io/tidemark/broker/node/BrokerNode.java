@@ -97,7 +97,6 @@ final class BrokerNode {
     private final BrokerHandshake handshake;
     private final VoterAddresses voters;
     private final RpcControllerCalls connections;
-    private final ControllerCalls calls;
     private final BrokerRegistrationState registration;
     private final MetadataCache images;
     private final NetworkMetrics networkMetrics;
@@ -137,7 +136,10 @@ final class BrokerNode {
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
         logins = PeerLogins.of(config, NodeConfig.Role.BROKER);
         connections = new RpcControllerCalls(shard(), transport(), voters, CONNECT_TIMEOUT_MS);
-        calls = new AdaptiveTimeouts(connections, environment.clock());
+    }
+
+    private ControllerCalls newCalls() {
+        return new AdaptiveTimeouts(connections, environment.clock());
     }
 
     private RpcTransport transport() {
@@ -219,7 +221,7 @@ final class BrokerNode {
     private void findVoters() throws NodeStartException, InterruptedException {
         if (!voters.ids().isEmpty())
             return;
-        BootstrapSearch search = BootstrapSearch.of(shard(), calls, voters.servers(), handshake::hello,
+        BootstrapSearch search = BootstrapSearch.of(shard(), newCalls(), voters.servers(), handshake::hello,
                 rejectionTimeoutMs());
         voters.setBootstrapVoters(await(search.begin()));
     }
@@ -316,7 +318,8 @@ final class BrokerNode {
         String known = BrokerLogs.clusterId(config, environment);
         if (!known.isEmpty())
             return known;
-        CompletableFuture<String> found = new ClusterIdSearch(shard(), calls, voters.ids(), handshake.hello(),
+        CompletableFuture<String> found = new ClusterIdSearch(shard(), newCalls(), voters.ids(),
+                handshake.hello(),
                 rejectionTimeoutMs()).begin();
         return await(found);
     }
@@ -335,7 +338,7 @@ final class BrokerNode {
                 BrokerDescription.newIncarnation(environment.randomness()),
                 AdvertisedListeners.of(config, network.listeners()),
                 config.get(ListenerKeys.BROKER_RACK), ids, previousEpoch);
-        ClientEnvironment on = new ClientEnvironment(shard(), calls, environment.clock(),
+        ClientEnvironment on = new ClientEnvironment(shard(), newCalls(), environment.clock(),
                 environment.randomness(),
                 io,
                 environment.faults());

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * shard; one entry for each controller.
  */
 public final class AdaptiveTimeouts implements ControllerCalls {
-    /** A call with a longer timeout waits for something, such as new metadata, so its duration says nothing. */
+    /** A call with a longer timeout waits for something, such as new metadata, so its duration is ignored. */
     static final int PROMPT_MS = 1_000;
 
     /** No timeout is extended beyond half of the longest session, which leaves time for a new connection. */

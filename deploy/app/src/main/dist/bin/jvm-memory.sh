@@ -169,6 +169,9 @@ tune_g1() {
   # With 0 it adds one region at a time. It still adds as many as the contents need.
   memory_flags+=(-XX:+UnlockExperimentalVMOptions)
   add_defaults -XX:G1ExpandByPercentOfAvailable=0
+  # A heap that grows this way is up to 60 % full after marking. That is above the threshold that G1 would choose, so it
+  # would mark the same objects again every few seconds.
+  add_defaults -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=70
   # After five minutes without a collection, one in the background returns unused heap to the system.
   add_defaults -XX:G1PeriodicGCInterval=300000
   # In so small a young generation, more threads would only wait for each other. The JVM has 16 for 21 cores.

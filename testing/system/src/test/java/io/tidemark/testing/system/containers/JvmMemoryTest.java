@@ -74,6 +74,12 @@ class JvmMemoryTest {
         assertThat(flags(NODE, Map.of())).contains("-Xmx1024m", "-XX:+UseG1GC", "-XX:MaxNewSize=32m");
     }
 
+    @Test
+    void marksOnlyAfterTheOldGenerationHasGrown() throws Exception {
+        assertThat(flags(NODE, Map.of("TIDEMARK_OPTS", "-Xmx2g"))).contains("-XX:-G1UseAdaptiveIHOP",
+                "-XX:InitiatingHeapOccupancyPercent=70");
+    }
+
     @ParameterizedTest
     @CsvSource({"-Xmx200m, Serial, 4096", "-Xmx8G -Xmx262144k, Serial, 4096", "-XX:MaxHeapSize=8g, G1, 8192",
         "-XX:MaxRAMPercentage=50.0, G1, 32768"})

@@ -57,6 +57,8 @@ public final class BoundedPool implements Executor {
         pool.execute(() -> {
             try {
                 task.run();
+            } catch (Shard.ShardClosedException stopping) {
+                // A task on a slow disk has outlived the shard that would get its result.
             } catch (Throwable escaped) {
                 throw faults.handleFault("A task of the pool " + name + " threw", escaped);
             }

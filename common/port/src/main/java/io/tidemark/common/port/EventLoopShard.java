@@ -69,13 +69,25 @@ public final class EventLoopShard implements Shard {
 
     @Override
     public void execute(Runnable task) {
-        eventLoop.execute(new GuardedTask(task, this));
+        try {
+            eventLoop.execute(new GuardedTask(task, this));
+        } catch (RejectedExecutionException e) {
+            throw rejection(e);
+        }
     }
 
     @Override
     public Timer schedule(long delayMs, Runnable task) {
-        return new LoopTimer(eventLoop.schedule(new GuardedTask(task, this), Math.max(0, delayMs),
-                TimeUnit.MILLISECONDS));
+        try {
+            return new LoopTimer(eventLoop.schedule(new GuardedTask(task, this), Math.max(0, delayMs),
+                    TimeUnit.MILLISECONDS));
+        } catch (RejectedExecutionException e) {
+            throw rejection(e);
+        }
+    }
+
+    private RejectedExecutionException rejection(RejectedExecutionException cause) {
+        return eventLoop.isShutdown() ? new ShardClosedException(this, cause) : cause;
     }
 
     @Override

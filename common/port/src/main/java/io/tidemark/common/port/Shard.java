@@ -55,6 +55,15 @@ public interface Shard extends Executor {
             throw new WrongThreadException(owned + " of " + this + " touched by " + Thread.currentThread());
     }
 
+    /** The rejection by a shard that has stopped. Nobody waits for the task any more. */
+    final class ShardClosedException extends RejectedExecutionException {
+        private static final long serialVersionUID = 1;
+
+        ShardClosedException(Shard shard, Throwable cause) {
+            super(shard + " is closed", cause);
+        }
+    }
+
     /** A scheduled task that can be cancelled. */
     interface Timer {
         /** Prevents the task from running if it has not started; otherwise does nothing. */

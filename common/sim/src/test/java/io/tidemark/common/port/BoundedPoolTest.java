@@ -54,6 +54,18 @@ final class BoundedPoolTest {
     }
 
     @Test
+    void aTaskMayOutliveTheShardThatGetsItsResult() throws Exception {
+        ShardGroup shards = ShardGroup.start(1, faults);
+        assertThat(shards.close(TIMEOUT_MS)).isTrue();
+
+        pool.execute(() -> shards.shard(0).execute(() -> {}));
+        pool.execute(() -> shards.shard(0).schedule(1, () -> {}));
+
+        assertThat(pool.close(TIMEOUT_MS)).isTrue();
+        faults.assertNothingBroken();
+    }
+
+    @Test
     void closeRunsWhatWaitsAndInterruptsNobody() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch letGo = new CountDownLatch(1);

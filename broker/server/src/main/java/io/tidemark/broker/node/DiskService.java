@@ -51,6 +51,8 @@ final class DiskService implements BrokerService {
 
     @Override
     public void begin() {
+        // Fast writers would use up the space of the ballast before the next regular look.
+        context.environment().disk().onRelease(watch::lookNow);
         context.metadataShard().execute(watch::begin);
         context.metadataShard().schedule(FIRST_BALLAST_MS, this::loadBallast);
     }

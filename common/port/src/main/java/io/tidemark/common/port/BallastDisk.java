@@ -39,10 +39,16 @@ public final class BallastDisk implements Disk {
 
     /** How often ballast was deleted. */
     private volatile int releases;
+    private volatile Runnable onRelease = () -> {};
 
     /** Creates a disk without ballast. */
     public BallastDisk(Disk disk) {
         this.disk = disk;
+    }
+
+    /** Sets what runs after ballast was deleted, on the thread whose write has failed. It must not block. */
+    public void onRelease(Runnable listener) {
+        onRelease = listener;
     }
 
     /** Uses the ballast of a directory, if there is any from an earlier process. */
@@ -107,6 +113,7 @@ public final class BallastDisk implements Disk {
                 if (disk.exists(file) && disk.usableBytes(directory) < FULL_BYTES) {
                     disk.delete(file);
                     releases++;
+                    onRelease.run();
                 }
             } catch (IOException e) {
                 // The disk has failed, and not for lack of space.

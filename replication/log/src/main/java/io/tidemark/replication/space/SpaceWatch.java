@@ -61,6 +61,15 @@ public final class SpaceWatch {
         }
     }
 
+    /** Looks once out of turn, because a write has found a disk full. Safe on any thread. */
+    public void lookNow() {
+        try {
+            io.execute(this::look);
+        } catch (RejectedExecutionException busy) {
+            // A look is queued already, or the node is stopping.
+        }
+    }
+
     private void next(long ms) {
         long nowMs = clock.monotonicMs();
         boolean isFull = disks.stream().anyMatch(each -> each.room() != Room.FOR_ALL);

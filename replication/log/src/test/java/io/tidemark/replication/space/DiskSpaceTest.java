@@ -1,5 +1,7 @@
 package io.tidemark.replication.space;
 
+import io.tidemark.common.port.BallastDisk;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Disk;
@@ -92,7 +94,7 @@ class DiskSpaceTest {
         SimulatedScheduler scheduler = new SimulatedScheduler(1);
         SimulatedShard shard = scheduler.shard("shard");
         int[] full = {0};
-        SpaceWatch watch = new SpaceWatch(java.util.List.of(space), shard, Runnable::run, scheduler.clock(),
+        SpaceWatch watch = new SpaceWatch(List.of(space), shard, Runnable::run, scheduler.clock(),
                 () -> full[0]++);
         shard.run(watch::begin);
         scheduler.runForMs(500, 1_000);
@@ -105,6 +107,23 @@ class DiskSpaceTest {
         scheduler.runForMs(SpaceWatch.SHORTEST_MS, 1_000);
         assertThat(space.room()).as("there was little room").isEqualTo(Room.FOR_ALL);
         assertThat(full[0]).isEqualTo(1);
+    }
+
+    @Test
+    void recordsAreRefusedAsSoonAsAWriteNeedsTheBallast() throws IOException {
+        SimulatedScheduler scheduler = new SimulatedScheduler(1);
+        SpaceWatch watch = new SpaceWatch(List.of(space), scheduler.shard("shard"), Runnable::run,
+                scheduler.clock(), () -> {});
+        BallastDisk ballasted = new BallastDisk(disk);
+        ballasted.load(DATA, 100);
+        ballasted.onRelease(watch::lookNow);
+        disk.faults().limitBytes(DATA, 100);
+
+        try (var file = ballasted.open(DATA.resolve("file"), Disk.Mode.APPEND)) {
+            file.append(ByteBuffer.allocate(10));
+        }
+
+        assertThat(space.room()).isEqualTo(Room.FOR_METADATA);
     }
 
     @Test

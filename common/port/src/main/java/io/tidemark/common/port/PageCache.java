@@ -160,9 +160,10 @@ final class PageCache {
             MemorySegment pages = arena.allocate(Math.ceilDiv(skipped + length, pageBytes));
             if ((int) Libc.MINCORE.invokeExact(address - skipped, skipped + length, pages) != 0)
                 return DiskFile.UNKNOWN;
-            long cached = 0;
-            while (cached < pages.byteSize() && (pages.get(JAVA_BYTE, cached) & 1) != 0) cached++;
-            return Math.clamp(cached * pageBytes - skipped, 0, length);
+            byte[] states = pages.toArray(JAVA_BYTE);
+            int cached = 0;
+            while (cached < states.length && (states[cached] & 1) != 0) cached++;
+            return Math.clamp((long) cached * pageBytes - skipped, 0, length);
         } catch (Throwable e) {
             throw unexpected(e);
         }

@@ -12,13 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells which bytes of an open file can be read without waiting for the disk, and loads the others. It asks the system,
- * except about bytes that were appended a moment ago. If the system does not report what was just loaded, as on macOS
+ * except about bytes that were appended or confirmed a moment ago. If the system does not report what was just loaded, as on macOS
  * or ZFS, that is assumed to be cached for a while; so a reader always gets further after a load. Safe on any thread
  * that keeps the file open.
  */
 public final class CachedPages {
     /** For so long appended bytes count as cached: they must be written back, and become the oldest pages, first. */
     public static final long FRESH_NANOS = 200_000_000;
+
+    /** For so long the system's answer holds. A fetch asks about its records when it finds them and when it sends them. */
+    public static final long CONFIRMED_NANOS = 50_000_000;
 
     /** For so long the outcome of a load holds, if the system does not confirm it. */
     public static final long ASSUMED_NANOS = 10_000_000_000L;
@@ -29,6 +32,9 @@ public final class CachedPages {
     /** All bytes from a position on were written after a time. */
     private record AppendMark(long position, long nanos) {}
 
+    /** A range of which the system has reported each page since a time. */
+    private record ConfirmedRange(long from, long to, long nanos) {}
+
     /** A range that was loaded, or has failed to load. */
     private record AssumedRange(long from, long to, long nanos, @Nullable IOException failure) {}
 
@@ -38,6 +44,7 @@ public final class CachedPages {
     private final AtomicReference<List<AssumedRange>> assumed = new AtomicReference<>(List.of());
     private volatile @Nullable AppendMark newerMark;
     private volatile @Nullable AppendMark olderMark;
+    private volatile @Nullable ConfirmedRange confirmed;
     private final AtomicLong loadedUntil = new AtomicLong();
 
     public CachedPages(DiskFile file, Clock clock, ReadThreads threads) {
@@ -82,7 +89,7 @@ public final class CachedPages {
         long nowNanos = clock.monotonicNanos();
         long at = from;
         while (at < to && !isFresh(at, nowNanos)) {
-            at += Math.max(0, file.cachedBytes(at, to - at));
+            at = reportedUntil(at, to, nowNanos);
             AssumedRange range = at < to ? assumedAt(at, nowNanos) : null;
             if (range == null || (range.failure != null && at > from))
                 return at;
@@ -91,6 +98,19 @@ public final class CachedPages {
             at = range.to;
         }
         return to;
+    }
+
+    /** Pages that had to be loaded are always asked about: memory is short then, and backfills evict them. */
+    private long reportedUntil(long from, long to, long nowNanos) throws IOException {
+        ConfirmedRange known = confirmed;
+        if (known == null || from < known.from || from > known.to || isBeforeLoaded(from)
+                || nowNanos - known.nanos >= CONFIRMED_NANOS)
+            known = new ConfirmedRange(from, from, nowNanos);
+        if (to <= known.to)
+            return to;
+        long until = known.to + Math.max(0, file.cachedBytes(known.to, to - known.to));
+        confirmed = new ConfirmedRange(known.from, until, known.nanos);
+        return until;
     }
 
     /**

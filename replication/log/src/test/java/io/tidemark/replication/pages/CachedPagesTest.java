@@ -1,0 +1,54 @@
+package io.tidemark.replication.pages;
+
+import java.nio.ByteBuffer;
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import io.tidemark.sim.SimulatedClock;
+import io.tidemark.sim.SimulatedDisk;
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.TimeUnit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class CachedPagesTest {
+    private final SimulatedClock clock = new SimulatedClock();
+    private final SimulatedDisk disk = new SimulatedDisk(1);
+    private final CachedPages pages;
+
+    CachedPagesTest() throws IOException {
+        DiskFile file = disk.open(Path.of("/segment"), Disk.Mode.APPEND);
+        file.append(ByteBuffer.allocate(100_000));
+        pages = new CachedPages(file, clock, new ReadThreads(Runnable::run, Runnable::run));
+    }
+
+    @Test
+    void anAnswerHoldsForItsOwnRangeOnly() throws IOException {
+        assertThat(pages.isCached(20_000, 50_000)).isTrue();
+        disk.pageCache().evictPages();
+
+        assertThat(pages.cachedUntil(30_000, 90_000)).isEqualTo(50_000);
+        assertThat(pages.isCached(0, 30_000)).isFalse();
+    }
+
+    @Test
+    void aRangeThatHasGrownExpiresWithItsOldestPart() throws IOException {
+        assertThat(pages.isCached(0, 50_000)).isTrue();
+        clock.advanceMs(TimeUnit.NANOSECONDS.toMillis(CachedPages.CONFIRMED_NANOS) - 1);
+        assertThat(pages.isCached(50_000, 90_000)).isTrue();
+        disk.pageCache().evictPages();
+
+        assertThat(pages.isCached(0, 90_000)).isTrue();
+        clock.advanceMs(1);
+        assertThat(pages.isCached(0, 90_000)).isFalse();
+    }
+
+    @Test
+    void theEvictionOfLoadedPagesIsNoticedAtOnce() throws IOException {
+        assertThat(pages.load(0, 50_000, ByteBuffer.allocate(50_000))).isTrue();
+        assertThat(pages.isCached(0, 50_000)).isTrue();
+        disk.pageCache().evictPages();
+
+        assertThat(pages.isCached(0, 50_000)).isFalse();
+    }
+}

@@ -41,9 +41,12 @@ final class SilenceAllowance {
         activeUntilMs.put(brokerId, nowMs + limits.quickLagMs());
     }
 
-    /** Records how long a member took to report the records that it was sent. */
+    /**
+     * Records how long a member took to report the records that it was sent. More than {@link ReplicationLimits#stallMs}
+     * is no sign of load, but the end of an outage, such as a pause of this process.
+     */
     void acknowledged(long tookMs, long nowMs) {
-        if (tookMs < slowestFetchMs && nowMs < slowestExpiryMs)
+        if (tookMs > limits.stallMs() || (tookMs < slowestFetchMs && nowMs < slowestExpiryMs))
             return;
         slowestFetchMs = tookMs;
         slowestExpiryMs = nowMs + limits.stallMs();

@@ -44,4 +44,12 @@ class SilenceAllowanceTest {
             allowance.timerFired(400, true, clock.monotonicMs());
         assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs());
     }
+
+    @Test
+    void aSlowFetchIsASignOfLoadButTheEndOfAnOutageIsNot() {
+        allowance.acknowledged(LIMITS.stallMs() + 1, clock.monotonicMs());
+        assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs());
+        allowance.acknowledged(LIMITS.stallMs(), clock.monotonicMs());
+        assertThat(allowedMs()).isEqualTo(LIMITS.stallMs());
+    }
 }

@@ -43,8 +43,8 @@ final class FaultsPart implements Part {
 
     private static final int ROUNDS = Integer.getInteger("rounds", 20);
     private static final int KAFKA_ROUNDS = Integer.getInteger("kafka.rounds", 3);
+    private static final int SETTLE_MS = Integer.getInteger("settle.ms", 500);
     private static final int NODES = 3;
-    private static final int BEFORE_MS = 500;
     private static final int FAULT_MS = 5_000;
     private static final int KAFKA_FAULT_MS = 20_000;
     private static final int PATIENCE_MS = 60_000;
@@ -116,7 +116,7 @@ final class FaultsPart implements Part {
     private LongestPauses round(FaultSeries series, Fault.Environment environment, Admin admin,
             SteadyProducer producer, int victim) throws Exception {
         Set<Integer> ledByVictim = ledBy(describe(admin), victim);
-        Pause.ms(BEFORE_MS);
+        Pause.ms(SETTLE_MS);
         producer.resetLongestPauses();
         fault.inject(environment, victim);
         Pause.ms(series.faultMs());

@@ -1,5 +1,7 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.replication.pages.CachedPages;
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -138,7 +140,8 @@ class GatheredResponseTest {
                     .generate(() -> records.retainedSlice(0, records.bytes())).limit(10)
                     .toArray(LogRegion[]::new)));
             records.release();
-            Waits.until("a piece waits for the socket", () -> file.wasLastAskedBefore(50));
+            long quietMs = 5 * TimeUnit.NANOSECONDS.toMillis(CachedPages.CONFIRMED_NANOS);
+            Waits.until("a piece waits for the socket", () -> file.wasLastAskedBefore(quietMs));
             assertThat(receive(client).responses().getFirst().partitions()).hasSize(10).allMatch(
                     each -> ((MemoryRecords) each.records()).buffer().equals(expected.duplicate().flip()));
             assertThat(file.loads()).isPositive();

@@ -7,6 +7,13 @@ self=$(readlink -f -- "${BASH_SOURCE[0]}")
 home=${self%/bin/*}
 export TIDEMARK_OPTS="${KAFKA_HEAP_OPTS:-} ${KAFKA_OPTS:-} ${TIDEMARK_OPTS:-}"
 
+# Kafka accepts the option with one dash too.
+for argument in "$@"; do
+  [[ ${argument%%=*} != -override ]] || argument=-$argument
+  shift
+  set -- "$@" "$argument"
+done
+
 if [[ ${1-} != -daemon ]]; then
   exec "$home/bin/tidemark" node "$@"
 fi

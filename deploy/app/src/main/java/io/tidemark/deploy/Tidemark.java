@@ -53,7 +53,8 @@ public final class Tidemark extends ConsoleCommand {
         CommandLine kafkaTool = args.length == 0 ? null
                 : KafkaTools.find(args[0], out, err, new ErrorReporter(() -> isDebugging));
         if (kafkaTool != null)
-            return kafkaTool.execute(Arrays.copyOfRange(args, 1, args.length));
+            return kafkaTool.execute(SingleDashOptions.normalize(kafkaTool.getCommandSpec(),
+                    Arrays.copyOfRange(args, 1, args.length)));
         Tidemark tidemark = new Tidemark();
         ErrorReporter errorReporter = new ErrorReporter(() -> tidemark.debug || isDebugging);
         CommandLine commandLine = new CommandLine(tidemark);

@@ -25,7 +25,7 @@ need_jdk() {
 # run_maven ARGUMENT...: runs Maven on the whole project, on the JDK that need_jdk found.
 run_maven() {
   command -v mvn > /dev/null || die "needs Maven 3.8 or newer: install it (for example with" \
-    "\"apt-get install maven\", or from https://maven.apache.org) so that mvn is on the PATH."
+    "\"apt-get install maven\" or \"brew install maven\", or from https://maven.apache.org) so that mvn is on the PATH."
   need_jdk
   # Maven itself warns about its own libraries on a new Java; .mvn/jvm.config has the rest of its flags.
   local quiet="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
@@ -70,15 +70,23 @@ make_class_cache() {
 
 # built_version: prints the version of the distribution.
 built_version() {
-  "$distribution/bin/tidemark" --version | cut --delimiter ' ' --fields 2
+  "$distribution/bin/tidemark" --version | cut -d ' ' -f 2
 }
 
 # pack_archive FOLDER: writes the distribution to FOLDER/tidemark-VERSION.tar.gz.
 pack_archive() {
-  local name
+  local name links options=()
   name=tidemark-$(built_version)
-  tar --create --gzip --file "$1/$name.tar.gz" --directory "${distribution%/*}" \
-    --sort=name --owner=0 --group=0 --numeric-owner --transform "s,^tidemark,$name," tidemark
+  # The files belong to root, whoever has built them. Each tar has its own options for that.
+  case $(tar --version 2>&1) in
+    *GNU*) options=(--owner=0 --group=0 --numeric-owner --sort=name) ;;
+    bsdtar*) options=(--uid 0 --gid 0 --numeric-owner --no-xattrs) ;;
+  esac
+  # A link gives the top folder its name. Without COPYFILE_DISABLE, macOS adds files named ._*.
+  links=$(mktemp -d "$distribution-archive.XXXXXX")
+  ln -s -- "$distribution" "$links/$name"
+  COPYFILE_DISABLE=1 tar -czhf "$1/$name.tar.gz" ${options[@]+"${options[@]}"} -C "$links" "$name"
+  rm -rf -- "$links"
 }
 
 # show_progress: reduces the output of Maven to a line for each module, and its errors.

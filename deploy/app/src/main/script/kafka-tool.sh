@@ -7,7 +7,7 @@ tool=${tool%.sh}
 # In a node's container KAFKA_OPTS is the node's. A tool would fail to open the node's JMX ports a second time.
 read -r -d '' -a inherited <<< "${KAFKA_OPTS-}"
 export KAFKA_OPTS=
-for flag in "${inherited[@]}"; do
+for flag in ${inherited[@]+"${inherited[@]}"}; do
   case $flag in
     -Dcom.sun.management.jmxremote* | -javaagent:*jmx* | -javaagent:*prometheus* | -javaagent:*jolokia*) ;;
     *) KAFKA_OPTS+=" $flag" ;;

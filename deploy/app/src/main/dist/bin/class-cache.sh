@@ -3,22 +3,27 @@
 # rejects some caches when a jar has another modification time, as in a copy, and accepts others although a jar has changed.
 # So the jars and their checksums get one fixed time. Where the times differ, the checksums decide.
 
-CLASS_CACHE_TIME=2026-01-01T00:00:00Z
+CLASS_CACHE_TIME=202601010000
+
+# checksums ARGUMENT...: runs sha256sum, or its equivalent on macOS.
+checksums() {
+  if command -v sha256sum > /dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi
+}
 
 # date_class_cache LIB: gives the jars and caches of LIB their fixed time.
 date_class_cache() {
   local sums=$1/class-cache.sha256 file others=()
-  touch --no-create --date="$CLASS_CACHE_TIME" -- "$sums" || return
+  TZ=UTC0 touch -c -t "$CLASS_CACHE_TIME" -- "$sums" || return
   # An image would store each touched file again.
   for file in "$1"/*.jar "$1"/{commands,node}.aot; do
     [[ ! $file -nt $sums && ! $file -ot $sums ]] || others+=("$file")
   done
-  ((${#others[@]} == 0)) || touch --no-create --date="$CLASS_CACHE_TIME" -- "${others[@]}"
+  ((${#others[@]} == 0)) || TZ=UTC0 touch -c -t "$CLASS_CACHE_TIME" -- "${others[@]}"
 }
 
 # sign_class_cache LIB: writes the checksums of the jars for which the caches were made.
 sign_class_cache() {
-  (cd -- "$1" && sha256sum -- *.jar) > "$1/class-cache.sha256"
+  (cd -- "$1" && checksums -- *.jar) > "$1/class-cache.sha256"
   date_class_cache "$1"
 }
 
@@ -38,7 +43,7 @@ class_cache_fits() {
 renew_class_cache() {
   local lib=$1 sums=$1/class-cache.sha256
   [[ -w $lib && (-O $sums || $EUID == 0) ]] || return 1
-  if (cd -- "$lib" && sha256sum --check --status "$sums") 2> /dev/null; then
+  if (cd -- "$lib" && checksums -c "$sums") > /dev/null 2>&1; then
     date_class_cache "$lib" 2> /dev/null
   else
     rm -f -- "$lib"/{commands,node}.aot

@@ -17,10 +17,10 @@ java_home_fits() {
   ((release >= JAVA_RELEASE_NEEDED))
 }
 
-# find_java_home TOOL: sets java_home to the first of JAVA_HOME, PATH and /usr/lib/jvm that has TOOL
+# find_java_home TOOL: sets java_home to the first of JAVA_HOME, PATH and the system's installations that has TOOL
 # ("java" will do to run, "javac" means a whole JDK), or fails.
 find_java_home() {
-  local tool=$1 candidate onPath
+  local tool=$1 candidate onPath installed
   java_home=
   if [[ -n ${JAVA_HOME:-} ]] && java_home_fits "$JAVA_HOME" "$tool"; then
     java_home=$JAVA_HOME
@@ -34,7 +34,14 @@ find_java_home() {
       return 0
     fi
   fi
-  for candidate in /usr/lib/jvm/*; do
+  if [[ $OSTYPE == darwin* ]]; then
+    # The java on the PATH is only a stub here, and the program java_home does not list Homebrew's installations.
+    candidate=$(PATH=$PATH:/usr/libexec java_home -v "$JAVA_RELEASE_NEEDED+" 2> /dev/null) || true
+    installed=("$candidate" {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk/Contents/Home)
+  else
+    installed=(/usr/lib/jvm/*)
+  fi
+  for candidate in "${installed[@]}"; do
     if java_home_fits "$candidate" "$tool"; then
       java_home=$candidate
       return 0

@@ -75,14 +75,14 @@ find_cores() {
 # find_given_flags: sets given_flags to the operator's JVM flags, in the order in which the JVM reads them, and with the
 # content of the files that they name.
 find_given_flags() {
-  local word words file
+  local word words file separator="[[:space:]\"']"
   given_flags=' '
   read -r -d '' -a words <<< "${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${TIDEMARK_OPTS-} ${_JAVA_OPTIONS-}" || true
   for word in ${words[@]+"${words[@]}"}; do
     file=${word#@}
     file=${file#-XX:VMOptionsFile=}
     [[ $file == "$word" || ! -f $file || ! -r $file ]] || word=$(sed 's/#.*//' < "$file")
-    given_flags+="${word//[[:space:]\"\']/ } "
+    given_flags+="${word//$separator/ } "
   done
 }
 

@@ -9,7 +9,7 @@ import io.tidemark.replication.partition.Partition;
  */
 public final class SegmentMemory {
     /** A segment whose files are closed. */
-    static final int SEGMENT_BYTES = 180;
+    static final int SEGMENT_BYTES = 188;
 
     /** What its three files and its recent batches add while they are open. */
     static final int OPEN_BYTES = 2_700;

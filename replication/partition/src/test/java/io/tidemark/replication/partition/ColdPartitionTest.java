@@ -166,6 +166,39 @@ class ColdPartitionTest {
         assertThat(it.log.logStartOffset()).isBetween(1L, 500L);
     }
 
+    /** A segment without timestamps is as old as its file. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void retentionEndsWithMoreSegmentsThanLoadsAreRemembered(boolean hasTimestamps) {
+        int segments = 1_100;
+        it.log.reconfigure(segmentsOf(100));
+        it.lead(1, 1);
+        for (int i = 0; i < segments; i++)
+            it.produce(1, Batches.of(hasTimestamps ? startMs : -1, new byte[10]));
+        restart();
+        it.passMs(it.log.config().retention().ms() + 1);
+        it.produce(1, Batches.of(it.scheduler.clock().wallMs(), new byte[10]));
+        it.run(it.log::flush);
+        it.evict();
+        it.disk.pageCache().hide();
+        it.run(it.partition::applyRetention);
+        it.runLoads(10 * segments);
+        assertThat(it.log.logStartOffset()).as("the last one has a new record").isEqualTo(segments - 1);
+    }
+
+    @Test
+    void anAppendMakesASegmentWithoutTimestampsYoungAgain() {
+        it.lead(1, 1);
+        for (int i = 0; i < 3; i++) {
+            it.produce(1, Batches.of(-1, new byte[10]));
+            it.passMs(it.log.config().retention().ms() - 1_000);
+            it.run(it.partition::applyRetention);
+            it.run(it.log::flush);
+            it.run(it.partition::applyRetention);
+        }
+        assertThat(it.log.logStartOffset()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {3, 100})
     void bytesThatHaveRottedOnTheDiskAreNotServed(int segmentMib) throws IOException {

@@ -193,8 +193,12 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     /** Runs the loads, and those that follow from them, while no time passes. */
     public void runLoads() {
+        runLoads(MAX_LOADS);
+    }
+
+    void runLoads(int max) {
         for (int i = 0; !loads.isEmpty(); i++) {
-            assertThat(i).as("loads in a row").isLessThan(MAX_LOADS);
+            assertThat(i).as("loads in a row").isLessThan(max);
             loads.remove().run();
             passMs(0);
         }

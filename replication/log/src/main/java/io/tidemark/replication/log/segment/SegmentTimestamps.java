@@ -20,6 +20,12 @@ public final class SegmentTimestamps {
     private long max = UNKNOWN;
     private long offsetOfMax;
 
+    /**
+     * Kept, since retention starts again at the first segment after each load. It would never end if it had to look up
+     * more files than the shard remembers as loaded.
+     */
+    private long modified = UNKNOWN;
+
     SegmentTimestamps(Segment segment) {
         this.segment = segment;
     }
@@ -104,18 +110,24 @@ public final class SegmentTimestamps {
 
     /** The file's modification time; the current time if it lacks some batches, or has none. */
     public long modifiedMs() throws IOException {
+        if (modified != UNKNOWN)
+            return modified;
         LogEnvironment environment = segment.files().environment();
         if (segment.size() > 0)
             environment.coldReads().requireName(segment.path());
         boolean isOnDisk = segment.writtenSize() == segment.size() && segment.size() > 0
                 && environment.disk().exists(segment.path());
-        return isOnDisk ? environment.disk().modifiedMs(segment.path()) : environment.clock().wallMs();
+        if (!isOnDisk)
+            return environment.clock().wallMs();
+        modified = environment.disk().modifiedMs(segment.path());
+        return modified;
     }
 
     // ---- changes
 
     /** Adds the batch that is about to be staged at the segment's end. */
     void onAppend(RecordBatch batch) throws IOException {
+        modified = UNKNOWN;
         if (segment.size() == 0)
             first = batch.maxOrBaseTimestamp();
         max();
@@ -144,6 +156,7 @@ public final class SegmentTimestamps {
 
     /** Forgets what a truncation may have removed. */
     void onTruncation() {
+        modified = UNKNOWN;
         max = UNKNOWN;
         if (segment.size() == 0)
             first = UNKNOWN;

@@ -1,6 +1,8 @@
 package io.tidemark.common.port;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +21,24 @@ public final class ProcessFiles {
 
     /** Returns how many files the process may have open; empty if that is unlimited or unknown. */
     public static OptionalLong maxOpenFiles() {
+        return maxOpenFiles(SELF.resolve("limits"));
+    }
+
+    static OptionalLong maxOpenFiles(Path limits) {
         try {
             Matcher limit = MAX_OPEN_FILES
-                    .matcher(Files.readString(SELF.resolve("limits"), StandardCharsets.ISO_8859_1));
+                    .matcher(Files.readString(limits, StandardCharsets.ISO_8859_1));
             return limit.find() ? OptionalLong.of(Long.parseLong(limit.group(1))) : OptionalLong.empty();
         } catch (IOException e) {
-            return OptionalLong.empty();
+            return maxOpenFilesWithoutProc();
         }
+    }
+
+    /** Asks the JVM, which takes longer since it loads the management classes. */
+    private static OptionalLong maxOpenFilesWithoutProc() {
+        long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? system.getMaxFileDescriptorCount() : -1;
+        return limit > 0 && limit <= Integer.MAX_VALUE ? OptionalLong.of(limit) : OptionalLong.empty();
     }
 
     /**

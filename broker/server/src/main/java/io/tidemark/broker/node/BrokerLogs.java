@@ -72,14 +72,15 @@ final class BrokerLogs {
                 budgets.of(StateKind.PARTITIONS).limitBytes(), shards.size());
         ProducerBudget producers = new ProducerBudget(budgets.of(StateKind.PRODUCERS));
         LogConfig untilAssigned = LogConfig.DEFAULT
-                .withProducerIdExpirationMs(StoredProducerExpiration.readMs(config, environment.disk()));
+                .withProducerIdExpirationMs(
+                        StoredRecoverySetting.producerExpirationMs(config, environment.disk()));
         PacedDisk disk = pacedDisk(config, environment, shards);
         List<LogEnvironment> owners = ofShards(environment, disk, shards, maxOpen, producers,
                 config.logDirs().getFirst());
         LogStore.Setup setup = new LogStore.Setup(disk, environment.clock(),
                 environment.randomness(), environment.faults(),
                 partition -> owners.get(ReplicaHost.shardOf(partition, owners.size())),
-                _ -> untilAssigned, config.get(LogKeys.NUM_RECOVERY_THREADS_PER_DATA_DIR),
+                _ -> untilAssigned, StoredRecoverySetting.recoveryThreads(config, disk),
                 environment.stop());
         try {
             LogStore store = LogStore.open(setup, config.logDirs(), config.nodeId(), clusterId);

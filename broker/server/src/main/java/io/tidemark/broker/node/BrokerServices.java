@@ -80,13 +80,13 @@ final class BrokerServices {
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
         services.add(replicas);
         services.addAll(features);
+        services.addAll(recoverySettings());
         Collections.addAll(services, status, quotas, new DiskService(context, replicas.host()),
                 new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
                 new RecordService(broker, transactions.verifier(), registry.validation()),
-                new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
-                        context.environment().logLevels()),
+                clusterService(broker),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
-                producerExpiration(), configPublisher(network::limit), context.plugins(), search, console);
+                configPublisher(network::limit), context.plugins(), search, console);
     }
 
     /** Returns the services that add to the node's status. */
@@ -106,13 +106,18 @@ final class BrokerServices {
         return new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock());
     }
 
+    private BrokerService clusterService(BrokerContext broker) {
+        return new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
+                context.environment().logLevels());
+    }
+
     private BrokerService configPublisher(Consumer<ConnectionLimits> network) {
         return new DynamicConfigPublisher(context.metadataShard(), context.io(),
                 () -> context.images().settings().broker(), this::apply, network);
     }
 
-    private BrokerService producerExpiration() {
-        return new StoredProducerExpiration(context.config(), context.environment().disk(),
+    private List<StoredRecoverySetting> recoverySettings() {
+        return StoredRecoverySetting.all(context.config(), context.environment().disk(),
                 context.metadataShard(),
                 context.io(), () -> context.images().settings().broker());
     }

@@ -26,11 +26,13 @@ class DynamicConfigKeysTest {
         DynamicConfigKeys.GROUP.all().forEach(key -> ours.put(key.name(), defaultText(key)));
         DynamicConfigKeys.CLIENT_METRICS.all().forEach(key -> ours.put(key.name(), defaultText(key)));
         assertThat(ours).isEqualTo(Map.ofEntries(Map.entry("consumer.assignment.interval.ms", "0"),
+                Map.entry("consumer.assignor.offload.enable", "true"),
                 Map.entry("consumer.heartbeat.interval.ms", "5000"),
                 Map.entry("consumer.session.timeout.ms", "45000"),
                 Map.entry("errors.deadletterqueue.copy.record.enable", "false"),
                 Map.entry("errors.deadletterqueue.topic.name", ""),
                 Map.entry("share.assignment.interval.ms", "0"),
+                Map.entry("share.assignor.offload.enable", "true"),
                 Map.entry("share.auto.offset.reset", "latest"),
                 Map.entry("share.delivery.count.limit", "5"),
                 Map.entry("share.heartbeat.interval.ms", "5000"),

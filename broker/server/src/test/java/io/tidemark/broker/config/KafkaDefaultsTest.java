@@ -2,6 +2,7 @@ package io.tidemark.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.IgnoredRestrictions;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.TopicConfig;
@@ -12,6 +13,7 @@ import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.KafkaType;
 import io.tidemark.common.config.key.NodeKeys;
 import io.tidemark.common.config.key.Scope;
+import io.tidemark.common.config.key.Status;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.config.key.Unit;
 import io.tidemark.common.config.key.UnsupportedKeyReasons;
@@ -54,11 +56,7 @@ class KafkaDefaultsTest {
     /** The keys that are dynamic in Kafka, but are read only at the start here. */
     private static final List<String> READ_AT_THE_START = List.of("config.providers", "listeners",
             "listener.security.protocol.map",
-            "num.recovery.threads.per.data.dir", "sasl.login.refresh.buffer.seconds",
-            "sasl.login.refresh.min.period.seconds", "sasl.login.refresh.window.factor",
-            "sasl.login.refresh.window.jitter", "sasl.mechanism.inter.broker.protocol",
-            "principal.builder.class", "sasl.kerberos.min.time.before.relogin", "sasl.kerberos.service.name",
-            "sasl.kerberos.ticket.renew.window.factor");
+            "sasl.mechanism.inter.broker.protocol", "principal.builder.class", "sasl.kerberos.service.name");
 
     private static final List<String> OWN = List.of("allow.everyone.if.no.acl.found",
             "auto.replica.rebalance.enable", "controller.listener.tls", "health.listener",
@@ -169,6 +167,19 @@ class KafkaDefaultsTest {
                 .isTrue());
         assertThat(ofTopics.keySet())
                 .allSatisfy(name -> assertThat(DynamicConfigKeys.TOPIC.find(name)).as(name).isPresent());
+    }
+
+    @Test
+    void everyDynamicKeyOfKafkasIsDefinedExceptASecurityClass() {
+        assertThat(ofBrokers.values().stream().filter(key -> key.scope() != Scope.FILE).map(KafkaKey::name)
+                .filter(name -> NodeKeys.find(name).isEmpty())).containsExactly("ssl.engine.factory.class");
+    }
+
+    @Test
+    void noDynamicValueThatRestrictsAccessIsIgnored() {
+        assertThat(nodeKeys().filter(key -> key.scope() != Scope.FILE)
+                .filter(key -> key.status() != Status.SERVED || key.isServedFromFile()))
+                .isNotEmpty().noneMatch(key -> IgnoredRestrictions.restricts(key.name(), "1"));
     }
 
     @Test

@@ -43,6 +43,13 @@ public final class ShareKeys implements FeatureKeys {
     public static final ConfigKey<Integer> GROUP_SHARE_MAX_ASSIGNMENT_INTERVAL_MS = TABLE
             .ms("group.share.max.assignment.interval.ms", 15_000)
             .atLeast(0).served().doc("The maximum that a group may configure.");
+    public static final ConfigKey<Boolean> GROUP_SHARE_ASSIGNOR_OFFLOAD_ENABLE = TABLE
+            .flag("group.share.assignor.offload.enable", true)
+            .dynamic().noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+    public static final ConfigKey<Integer> SHARE_COORDINATOR_CACHED_BUFFER_MAX_BYTES = TABLE
+            .bytes("share.coordinator.cached.buffer.max.bytes", 1_048_588)
+            .atLeast(524_288).dynamic().noEffect()
+            .doc("The largest buffer that Kafka's share coordinator reuses.");
     public static final ConfigKey<Integer> GROUP_SHARE_RECORD_LOCK_DURATION_MS = TABLE
             .ms("group.share.record.lock.duration.ms", 30_000)
             .between(1_000, 3_600_000).served()
@@ -104,6 +111,9 @@ public final class ShareKeys implements FeatureKeys {
             .inheriting("share.assignment.interval.ms", GROUP_SHARE_ASSIGNMENT_INTERVAL_MS)
             .within(GROUP_SHARE_MIN_ASSIGNMENT_INTERVAL_MS, GROUP_SHARE_MAX_ASSIGNMENT_INTERVAL_MS).served()
             .doc("The minimum time between two computations of the share group's assignment.");
+    public static final ConfigKey<Boolean> SHARE_ASSIGNOR_OFFLOAD_ENABLE = OF_GROUP
+            .inheriting("share.assignor.offload.enable", GROUP_SHARE_ASSIGNOR_OFFLOAD_ENABLE)
+            .noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
     public static final ConfigKey<Integer> SHARE_RECORD_LOCK_DURATION_MS = OF_GROUP
             .inheriting("share.record.lock.duration.ms", GROUP_SHARE_RECORD_LOCK_DURATION_MS).atLeast(1_000)
             .within(GROUP_SHARE_MIN_RECORD_LOCK_DURATION_MS, GROUP_SHARE_MAX_RECORD_LOCK_DURATION_MS).served()

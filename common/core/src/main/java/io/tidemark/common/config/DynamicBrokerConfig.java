@@ -175,7 +175,7 @@ public final class DynamicBrokerConfig {
 
     private static boolean isFollowed(String name) {
         return DynamicConfigKeys.BROKER.find(name).filter(
-                key -> key.status() == Status.SERVED
+                key -> key.status() == Status.SERVED && !key.isServedFromFile()
                         && DynamicConfigKeys.BROKER.notDynamicReason(name, key).isEmpty())
                 .isPresent();
     }

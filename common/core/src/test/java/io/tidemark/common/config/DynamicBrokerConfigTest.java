@@ -58,4 +58,11 @@ class DynamicBrokerConfigTest {
                         .ineffectiveKeysWarning())
                 .isEmpty();
     }
+
+    @Test
+    void aDynamicValueOfAKeyThatIsReadFromTheFileCausesAWarning() {
+        String key = "sasl.kerberos.min.time.before.relogin";
+        assertThat(config("", Map.of(key, "58000"), Map.of()).ineffectiveKeysWarning())
+                .hasValueSatisfying(text -> assertThat(text).contains(key));
+    }
 }

@@ -39,12 +39,12 @@ class ConfigurationStatusTest {
             "listenerOverride", "setting");
 
     /**
-     * Classes that combine the layers of a config themselves, since the controllers decide by the result or report the
-     * layers.
+     * Classes that combine the layers of a config themselves, since they store a layer or report it, or the controllers
+     * decide by the result.
      */
-    private static final Set<String> OF_THE_CONTROLLERS = Set.of("TopicReplicationConfig",
+    private static final Set<String> COMBINING_LAYERS = Set.of("TopicReplicationConfig",
             "StaticMinInsyncReplicas",
-            "StaticConfigMismatch", "Adoption", "CordonedBrokers");
+            "StaticConfigMismatch", "Adoption", "CordonedBrokers", "StoredRecoverySetting");
 
     private static final Map<String, ConfigKey<?>> KEYS = new TreeMap<>();
     private static final List<KeyUse> USES = new ArrayList<>();
@@ -120,8 +120,8 @@ class ConfigurationStatusTest {
         assertThat(USES.stream().filter(use -> {
             ConfigKey<?> key = KEYS.get(use.key());
             return key != null && ofBrokers.contains(key) && key.status() == Status.SERVED
-                    && key.scope() != Scope.FILE && !FOLLOWING.contains(use.call())
-                    && !CHECKS.contains(use.source()) && !OF_THE_CONTROLLERS.contains(use.source())
+                    && key.scope() != Scope.FILE && !key.isServedFromFile() && !FOLLOWING.contains(use.call())
+                    && !CHECKS.contains(use.source()) && !COMBINING_LAYERS.contains(use.source())
                     && !use.source().endsWith("Keys");
         }).map(use -> use.at() + ": " + use.key())).isEmpty();
     }

@@ -88,6 +88,13 @@ public final class GroupKeys implements FeatureKeys {
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS = TABLE
             .ms("group.consumer.max.assignment.interval.ms", 15_000)
             .atLeast(0).served().doc("The maximum that a group may configure.");
+    public static final ConfigKey<Boolean> GROUP_CONSUMER_ASSIGNOR_OFFLOAD_ENABLE = TABLE
+            .flag("group.consumer.assignor.offload.enable", true)
+            .dynamic().noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+    public static final ConfigKey<Integer> GROUP_COORDINATOR_CACHED_BUFFER_MAX_BYTES = TABLE
+            .bytes("group.coordinator.cached.buffer.max.bytes", 1_048_588)
+            .atLeast(524_288).dynamic().noEffect()
+            .doc("The largest buffer that Kafka's group coordinator reuses.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_SIZE = TABLE
             .count("group.consumer.max.size", Integer.MAX_VALUE)
             .atLeast(1).served().doc("How many members such a group may have.");
@@ -118,6 +125,9 @@ public final class GroupKeys implements FeatureKeys {
             .inheriting("consumer.assignment.interval.ms", GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS)
             .within(GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS, GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS)
             .served().doc("The minimum time between two computations of the group's assignment.");
+    public static final ConfigKey<Boolean> CONSUMER_ASSIGNOR_OFFLOAD_ENABLE = OF_GROUP
+            .inheriting("consumer.assignor.offload.enable", GROUP_CONSUMER_ASSIGNOR_OFFLOAD_ENABLE)
+            .noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
 
     @Override
     public List<KeyTable> tables() {

@@ -42,7 +42,7 @@ public final class ConfigKey<T> {
     record Traits<T>(Status status, Scope scope, Optional<ChangedDefault> changed,
             Optional<String> replacedBy,
             Optional<ConfigKey<T>> synonym, Optional<Limits> limits, Optional<ConfigKey<Integer>> below,
-            boolean perListener, boolean own, boolean hidden) {}
+            boolean perListener, boolean own, boolean hidden, boolean fromFile) {}
 
     /** Kafka's default, and one sentence on why the default here differs. */
     public record ChangedDefault(String kafkaDefault, String reason) {}
@@ -102,6 +102,11 @@ public final class ConfigKey<T> {
     /** Whether responses to clients omit the key, since Kafka's do, or since it is only for tests of the product. */
     public boolean isInternal() {
         return traits.hidden() || name.startsWith("internal.");
+    }
+
+    /** Whether only the node's file counts, although the key may be set at run time. */
+    public boolean isServedFromFile() {
+        return traits.fromFile();
     }
 
     public boolean isOwn() {

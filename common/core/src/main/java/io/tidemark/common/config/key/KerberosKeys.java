@@ -15,11 +15,19 @@ public final class KerberosKeys {
             .served()
             .doc("How a Kerberos principal becomes a user's name; the first rule that matches counts.");
     public static final ConfigKey<Double> SASL_KERBEROS_TICKET_RENEW_WINDOW_FACTOR = TABLE
-            .decimal("sasl.kerberos.ticket.renew.window.factor", 0.8).perListener().served()
+            .decimal("sasl.kerberos.ticket.renew.window.factor", 0.8).dynamic().perListener().servedFromFile()
             .doc("The fraction of its ticket's lifetime after which the node gets a new one.");
     public static final ConfigKey<Long> SASL_KERBEROS_MIN_TIME_BEFORE_RELOGIN = TABLE
-            .ms("sasl.kerberos.min.time.before.relogin", 60_000L).perListener().served()
+            .ms("sasl.kerberos.min.time.before.relogin", 60_000L).dynamic().perListener().servedFromFile()
             .doc("The time between two attempts to replace a ticket that is still valid.");
+    public static final ConfigKey<Double> SASL_KERBEROS_TICKET_RENEW_JITTER = TABLE
+            .decimal("sasl.kerberos.ticket.renew.jitter", 0.05)
+            .dynamic().perListener().noEffect()
+            .doc("The jitter of Kafka's renewals. A node here renews its ticket when a connection needs it.");
+    public static final ConfigKey<String> SASL_KERBEROS_KINIT_CMD = TABLE
+            .text("sasl.kerberos.kinit.cmd", "/usr/bin/kinit")
+            .dynamicPerBroker().perListener().noEffect()
+            .doc("The program with which Kafka renews a cached ticket. A node here never runs it.");
 
     private KerberosKeys() {}
 }

@@ -23,6 +23,7 @@ public final class KeyBuilder<T> {
     private boolean perListener;
     private boolean own;
     private boolean hidden;
+    private boolean fromFile;
 
     KeyBuilder(KeyTable table, String name, ValueType<T> type, Scope scope, Status status) {
         this.table = table;
@@ -101,6 +102,15 @@ public final class KeyBuilder<T> {
         return this;
     }
 
+    /**
+     * As {@link #served}, for a dynamic key that a node needs before it has any metadata. A dynamic value is accepted
+     * and has no effect, so the key must not restrict access.
+     */
+    public KeyBuilder<T> servedFromFile() {
+        fromFile = true;
+        return served();
+    }
+
     public KeyBuilder<T> noEffect() {
         status = Status.NO_EFFECT;
         return this;
@@ -177,8 +187,8 @@ public final class KeyBuilder<T> {
             throw new IllegalStateException(name + " has no default");
         ConfigKey<T> key = new ConfigKey<>(name, type, defaultValue, validator,
                 new ConfigKey.Traits<>(status, scope, changed, replacedBy, synonym, limits, below,
-                        perListener, own, hidden),
-                doc);
+                        perListener, own, hidden, fromFile),
+                fromFile ? doc + " Only the value in the node's file has an effect." : doc);
         table.include(key);
         return key;
     }

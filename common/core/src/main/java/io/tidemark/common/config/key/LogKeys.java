@@ -141,8 +141,9 @@ public final class LogKeys {
             .doc("How long a partition keeps the state of an idempotent producer that has stopped writing to it.");
     public static final ConfigKey<Integer> NUM_RECOVERY_THREADS_PER_DATA_DIR = TABLE
             .count("num.recovery.threads.per.data.dir", 2)
-            .atLeast(1).served()
-            .doc("How many threads check and open the partitions of one directory at the start.");
+            .atLeast(1).dynamic().served()
+            .doc("How many threads check and open the partitions of one directory at the next start."
+                    + " More than 64 must be set in the node's file.");
     public static final ConfigKey<Long> LOG_DIR_FAILURE_TIMEOUT_MS = TABLE
             .ms("log.dir.failure.timeout.ms", 30_000L)
             .atLeast(1)

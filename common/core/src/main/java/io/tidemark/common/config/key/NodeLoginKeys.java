@@ -30,16 +30,20 @@ public final class NodeLoginKeys {
             .perListener().served().doc("The maximum backoff.");
     public static final ConfigKey<Double> SASL_LOGIN_REFRESH_WINDOW_FACTOR = TABLE
             .decimal("sasl.login.refresh.window.factor", 0.8)
-            .perListener().served().doc("The fraction of a token's lifetime after which it is refreshed.");
+            .dynamicPerBroker().perListener().servedFromFile()
+            .doc("The fraction of a token's lifetime after which it is refreshed.");
     public static final ConfigKey<Double> SASL_LOGIN_REFRESH_WINDOW_JITTER = TABLE
             .decimal("sasl.login.refresh.window.jitter", 0.05)
-            .perListener().served().doc("The random jitter that is added to that.");
+            .dynamicPerBroker().perListener().servedFromFile()
+            .doc("The random jitter that is added to that.");
     public static final ConfigKey<Integer> SASL_LOGIN_REFRESH_MIN_PERIOD_SECONDS = TABLE
             .key("sasl.login.refresh.min.period.seconds", ValueType.shorts(Unit.SECONDS)).defaultsTo(60)
-            .perListener().served().doc("The minimum time for which a token is used.");
+            .dynamic().perListener().servedFromFile()
+            .doc("The minimum time for which a token is used.");
     public static final ConfigKey<Integer> SASL_LOGIN_REFRESH_BUFFER_SECONDS = TABLE
             .key("sasl.login.refresh.buffer.seconds", ValueType.shorts(Unit.SECONDS)).defaultsTo(300)
-            .perListener().served().doc("The minimum time before its expiry at which a token is refreshed.");
+            .dynamic().perListener().servedFromFile()
+            .doc("The minimum time before its expiry at which a token is refreshed.");
 
     private NodeLoginKeys() {}
 }

@@ -27,9 +27,8 @@ public final class UnsupportedKeyReasons {
                 controller.performance.always.log.threshold.ms controller.performance.sample.period.ms
                 controller.socket.timeout.ms delete.records.purgatory.purge.interval.requests
                 fetch.purgatory.purge.interval.requests
-                group.consumer.assignor.offload.enable group.share.assignor.offload.enable
                 group.coordinator.append.linger.ms group.coordinator.background.threads
-                group.coordinator.cached.buffer.max.bytes group.coordinator.threads
+                group.coordinator.threads
                 group.share.initialize.retry.interval.ms internal.metadata.delete.delay.millis
                 internal.metadata.log.segment.bytes internal.metadata.max.batch.size.in.bytes
                 kafka.metrics.polling.interval.secs log.initial.task.delay.ms
@@ -38,10 +37,10 @@ public final class UnsupportedKeyReasons {
                 remote.log.manager.copy.quota.window.size.seconds
                 remote.log.manager.fetch.quota.window.num
                 remote.log.manager.fetch.quota.window.size.seconds
-                remote.log.manager.follower.thread.pool.size remote.log.manager.task.retry.backoff.max.ms
+                remote.log.manager.task.retry.backoff.max.ms
                 remote.log.manager.task.retry.backoff.ms remote.log.manager.task.retry.jitter
                 remote.log.manager.thread.pool.size server.max.startup.time.ms
-                share.coordinator.append.linger.ms share.coordinator.cached.buffer.max.bytes
+                share.coordinator.append.linger.ms
                 share.coordinator.cold.partition.snapshot.interval.ms
                 share.coordinator.threads
                 share.fetch.purgatory.purge.interval.requests unclean.leader.election.interval.ms
@@ -52,8 +51,6 @@ public final class UnsupportedKeyReasons {
         put("it names a security class, and any but Kafka's default stops the start", """
                 sasl.oauthbearer.jwt.retriever.class
                 sasl.oauthbearer.jwt.validator.class security.providers ssl.engine.factory.class""");
-        put("a node gets a new Kerberos ticket with its keytab, when a connection needs one",
-                "sasl.kerberos.kinit.cmd sasl.kerberos.ticket.renew.jitter");
         put("a node gets its access tokens with a client's secret, not with an assertion", """
                 sasl.oauthbearer.assertion.algorithm
                 sasl.oauthbearer.assertion.claim.aud sasl.oauthbearer.assertion.claim.exp.seconds

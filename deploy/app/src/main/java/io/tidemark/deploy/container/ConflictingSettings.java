@@ -1,6 +1,6 @@
 package io.tidemark.deploy.container;
 
-/** The container has a file that must be used as it is, and other settings beside it. */
+/** The container has two sources of settings, and one of them would be ignored. */
 public final class ConflictingSettings extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -64,18 +64,21 @@ public final class ContainerNode {
             PrivateFiles.write(file, settings.toText());
     }
 
-    /** Checks the node's directories, and formats new ones for {@code CLUSTER_ID}. */
+    /** Checks the node's directories, and formats new ones for the cluster id in the variables. */
     public void prepare(NodeConfig config) throws CommandException, IOException {
         requireWritable(config.metadataLogDir());
         requireWritable(config.metadataLogDir().resolve(LogDirectory.LOCK_FILE));
         requireWritable(config.metadataLogDir().resolve(SegmentLogStorage.DIRECTORY_NAME));
         KafkaStorage.directories(config).forEach(each -> data.warning(each).ifPresent(LOG::warn));
         String clusterId = environment.getOrDefault("CLUSTER_ID", "");
+        BitnamiVariables bitnami = new BitnamiVariables(environment);
         if (configures && !clusterId.isEmpty())
             KafkaStorage.formatNew(config, clusterId);
+        if (configures && bitnami.areUsed())
+            new BitnamiStorage(config, bitnami.clusterId()).prepare();
     }
 
-    /** Volumes that were prepared for Kafka's images belong to the user 1000. */
+    /** Volumes that were prepared for Kafka's images belong to the user 1000 or 1001. */
     private static void requireWritable(Path path) throws CommandException, IOException {
         if (!Files.exists(path) || Files.isWritable(path)
                 || Files.getFileStore(path).isReadOnly())

@@ -26,10 +26,13 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
     /** The only folder whose file can be combined with variables. */
     private static final String SHARED_FOLDER = "mnt/shared/config";
     private static final List<String> CONFIG_FOLDERS = List.of(SHARED_FOLDER, "etc/tidemark", "etc/kafka",
-            "etc/kafka/docker", "etc/kafka/kraft", "opt/kafka/config", "opt/kafka/config/kraft");
+            "etc/kafka/docker", "etc/kafka/kraft", "opt/kafka/config", "opt/kafka/config/kraft",
+            "bitnami/kafka/config", "opt/bitnami/kafka/config");
+    private static final String INIT_SCRIPTS = "docker-entrypoint-initdb.d";
     /** The distribution's own folder, which always has a file. */
     private static final String EXAMPLES = "opt/tidemark/config";
     private static final String SECRETS = "etc/kafka/secrets";
+    private static final List<String> LOG_DIR_KEYS = List.of("log.dirs", "log.dir");
     private static final String LISTENERS = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
     private static final Map<String, String> SINGLE_NODE = Map.of("process.roles", "broker,controller",
@@ -99,21 +102,59 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
     String toText() throws CommandException {
         requireNoUnreadFile();
         Map<String, String> settings = new TreeMap<>(ofMountedFile());
-        settings.putAll(variables.settings());
+        BitnamiVariables bitnami = new BitnamiVariables(variables.environment());
+        settings.putAll(bitnami.translate().settings());
+        bitnami.requireSameMeaning(settings);
+        if (bitnami.areUsed() || hasBitnamisFile())
+            requireNoInitScripts();
         if (settings.isEmpty())
             settings.putAll(singleNode());
         resolveSecrets(settings);
         deriveListeners(settings);
-        if (settings.getOrDefault("log.dirs", "").isEmpty()
-                && settings.getOrDefault("log.dir", "").isEmpty()) {
-            Path directory = data.choose();
-            data.requireNoDataMissedBy(directory, settings.getOrDefault("metadata.log.dir", ""));
-            settings.put("log.dirs", directory.toString());
-        }
+        resolveLogDirs(settings);
         return settings.entrySet().stream()
                 .map(each -> escape(each.getKey()).replaceAll("[ =:]", "\\\\$0") + "="
                         + escape(each.getValue()) + "\n")
                 .collect(Collectors.joining());
+    }
+
+    private boolean hasBitnamisFile() {
+        return mountedFiles().stream().anyMatch(each -> each.endsWith("bitnami/kafka/config/" + FILE_NAME));
+    }
+
+    /** Bitnami's image runs these before the broker starts, so they may add restrictions to its file. */
+    private void requireNoInitScripts() throws CommandException {
+        if (data.mounts().mountPoints().anyMatch(each -> each.startsWith(root.resolve(INIT_SCRIPTS))))
+            throw new CommandException("This image does not run the scripts in /" + INIT_SCRIPTS
+                    + ": remove the mount, and replace them with variables or another container");
+    }
+
+    private void resolveLogDirs(Map<String, String> settings) throws CommandException {
+        List<Path> configured = logDirs(settings);
+        if (configured.isEmpty()) {
+            Path directory = data.choose();
+            data.requireNoDataMissedBy(directory, settings.getOrDefault("metadata.log.dir", ""));
+            settings.put("log.dirs", directory.toString());
+        } else {
+            data.requireNoDataLeftBehind(formerLogDirs(), configured);
+        }
+    }
+
+    /** The directories as release 1.0.0 read them, which ignored Bitnami's variables and files. */
+    private List<Path> formerLogDirs() throws CommandException {
+        Map<String, String> settings = new TreeMap<>();
+        if (!hasBitnamisFile())
+            settings.putAll(ofMountedFile());
+        for (String key : LOG_DIR_KEYS)
+            Optional.ofNullable(variables.environment().get(variableOf(key)))
+                    .ifPresent(value -> settings.put(key, value));
+        return logDirs(settings);
+    }
+
+    private static List<Path> logDirs(Map<String, String> settings) {
+        return LOG_DIR_KEYS.stream().map(key -> settings.getOrDefault(key, ""))
+                .filter(value -> !value.isEmpty()).limit(1).flatMap(value -> Stream.of(value.split(",", -1)))
+                .map(each -> Path.of(each.strip())).toList();
     }
 
     private void resolveSecrets(Map<String, String> settings) throws CommandException {
@@ -137,8 +178,8 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
             return PropertiesDecoder.decode(ByteBuffer.wrap(Files.readAllBytes(file))).strip();
         } catch (IOException e) {
             throw new CommandException(
-                    ("KAFKA_%s must name a file in /%s that has the password, and that the container's"
-                            + " user can read (%s)").formatted(key.toUpperCase(Locale.ROOT).replace('.', '_'),
+                    ("%s must name a file in /%s that has the password, and that the container's"
+                            + " user can read (%s)").formatted(variableOf(key),
                                     SECRETS,
                                     e.getClass().getSimpleName()));
         }
@@ -150,6 +191,10 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
         if (Stream.of(advertised.split(","))
                 .anyMatch(each -> !each.strip().matches("|(?i)(PLAINTEXT|CONTROLLER)://.*")))
             settings.putIfAbsent(LISTENERS, advertised.replaceAll("://[^,]*:", "://0.0.0.0:"));
+    }
+
+    private static String variableOf(String key) {
+        return "KAFKA_" + key.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 
     private static String escape(String text) {

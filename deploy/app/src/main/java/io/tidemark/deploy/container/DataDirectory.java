@@ -23,15 +23,13 @@ record DataDirectory(Path root, Mounts mounts) {
         // All of /tmp may be mounted for other reasons, and be shared with other containers.
         Stream<Path> temporary = Stream.of("tmp/kraft-combined-logs", "tmp/kafka-logs").map(root::resolve)
                 .filter(mounts::isMountPoint);
-        return Stream
-                .concat(Stream.of("var/lib/tidemark", "var/lib/kafka/data").map(root::resolve), temporary)
-                .toList();
+        return Stream.concat(Stream.of("var/lib/tidemark", "var/lib/kafka/data", "bitnami/kafka/data")
+                .map(root::resolve), temporary).toList();
     }
 
     Path choose() throws CommandException {
         List<Path> used = candidates().stream().filter(DataDirectory::hasData).toList();
-        List<Path> ours = used.stream()
-                .filter(each -> KafkaDirectories.refusal(OsDisk.INSTANCE, List.of(each)).isEmpty()).toList();
+        List<Path> ours = used.stream().filter(DataDirectory::hasOurData).toList();
         if (ours.size() > 1)
             throw new CommandException(
                     "There is data in both %s and %s: set KAFKA_LOG_DIRS to the one of this node"
@@ -58,11 +56,30 @@ record DataDirectory(Path root, Mounts mounts) {
                             .formatted(missed.get(), chosen));
     }
 
+    /**
+     * Refuses empty directories if the node has stored its data elsewhere while it ignored the setting for them.
+     *
+     * @param former the directories without that setting; empty if the node chose one
+     */
+    void requireNoDataLeftBehind(List<Path> former, List<Path> configured) throws CommandException {
+        Optional<Path> left = (former.isEmpty() ? candidates() : former).stream()
+                .filter(DataDirectory::hasOurData).findFirst();
+        if (left.isPresent() && configured.stream().noneMatch(DataDirectory::hasOurData))
+            throw new CommandException(
+                    ("%s has the data of this node, but it would start without it in %s: move the data, or set"
+                            + " log.dirs (KAFKA_CFG_LOG_DIRS) to %1$s")
+                            .formatted(left.get(), configured.getFirst()));
+    }
+
+    private static boolean hasOurData(Path directory) {
+        return hasData(directory) && KafkaDirectories.refusal(OsDisk.INSTANCE, List.of(directory)).isEmpty();
+    }
+
     private List<Path> volumes() {
         return candidates().stream().filter(mounts::keeps).toList();
     }
 
-    private static boolean hasData(Path directory) {
+    static boolean hasData(Path directory) {
         return Files.exists(directory.resolve(MetaProperties.FILE_NAME))
                 || Files.exists(directory.resolve(SegmentLogStorage.DIRECTORY_NAME));
     }

@@ -4,6 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.common.config.IgnoredRestrictions;
 import io.tidemark.common.config.key.NearestName;
 import io.tidemark.common.config.key.NodeKeys;
+import io.tidemark.common.config.key.QuorumKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,12 +26,23 @@ record UnreadVariables(Map<String, String> environment, Map<String, String> sett
     private static final String LOG_DIRECTORY = "TIDEMARK_LOG_DIR";
     private static final String REMEDY = "A variable must be KAFKA_ and the key, and counts only if the command names"
             + " no file. Rename it, or put the key into the file (with Helm, into config)";
+    private static final List<String> QUORUM_KEYS = List.of(QuorumKeys.CONTROLLER_QUORUM_VOTERS.name(),
+            QuorumKeys.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS.name());
 
-    /** Returns a warning for each, and throws for one that restricts access. */
+    /** Whether a node with these settings looks for other controllers than itself. */
+    static boolean namesQuorum(Map<String, String> settings) {
+        return QUORUM_KEYS.stream().anyMatch(key -> !settings.getOrDefault(key, "").isEmpty());
+    }
+
+    /** Returns a warning for each, and throws for one that restricts access or names the controllers. */
     List<String> check() throws CommandException {
         List<String> warnings = new ArrayList<>();
         for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
             String name = variable.getKey();
+            if (!variable.getValue().isEmpty() && !namesQuorum(settings) && resemblesQuorumKey(name))
+                throw new CommandException(
+                        name + " would have no effect, so the node would form a cluster of its own. "
+                                + REMEDY);
             Optional<String> key = settingOf(name).filter(each -> !isRead(name, each))
                     .flatMap(UnreadVariables::keyOf);
             if (key.isEmpty() || variable.getValue().isEmpty())
@@ -41,6 +53,11 @@ record UnreadVariables(Map<String, String> environment, Map<String, String> sett
             warnings.add(name + " has no effect. " + REMEDY);
         }
         return warnings;
+    }
+
+    private static boolean resemblesQuorumKey(String variable) {
+        return settingOf(variable).flatMap(each -> NearestName.of(each, NodeKeys.names()))
+                .filter(QUORUM_KEYS::contains).isPresent();
     }
 
     private static Optional<String> settingOf(String variable) {

@@ -135,7 +135,8 @@ class ContainerSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"var/lib/kafka/data, var/lib/kafka/data", "var/lib/kafka, var/lib/kafka/data",
-        "tmp/kraft-combined-logs, tmp/kraft-combined-logs", "var/lib/tidemark, var/lib/tidemark"})
+        "tmp/kraft-combined-logs, tmp/kraft-combined-logs", "var/lib/tidemark, var/lib/tidemark",
+        "bitnami, bitnami/kafka/data", "bitnami/kafka, bitnami/kafka/data"})
     void aNewNodeUsesTheVolume(String mountPoint, String expected) throws Exception {
         mount(NAMED, mountPoint, "ext4");
         assertThat(data().choose()).isEqualTo(root.resolve(expected));
@@ -172,6 +173,82 @@ class ContainerSettingsTest {
         assertThat(data().choose()).isEqualTo(root.resolve(OWN));
         assertThat(data().warning(data().choose()).orElseThrow()).as("no advice to overwrite")
                 .doesNotContain(KAFKAS);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            KAFKA_CFG_NUM_PARTITIONS | 3 | num.partitions=3
+            KAFKA_NUM_PARTITIONS | 3 | num.partitions=3
+            KAFKA_CFG_LISTENER_NAME_SASL_SSL_SSL_CLIENT_AUTH | none | listener.name.sasl_ssl.ssl.client.auth=none
+            KAFKA_INITIAL_CONTROLLERS | 0@a:93:x-1,1@[::1]:93:y_2 | controller.quorum.voters=0@a:93,1@[::1]:93
+            """)
+    void bitnamisVariablesSetKeys(String variable, String value, String line) throws Exception {
+        assertThat(lines(Map.of(variable, value, "KAFKA_CFG_NODE_ID", "0", "KAFKA_KRAFT_CLUSTER_ID", "c",
+                "KAFKA_ENABLE_KRAFT", "yes"))).hasSize(3).contains(line, "node.id=0");
+    }
+
+    @Test
+    void twoVariablesForOneKeyMustAgree() throws Exception {
+        assertThat(lines(Map.of("KAFKA_CFG_NODE_ID", "0", "KAFKA_NODE_ID", "0"))).contains("node.id=0");
+        assertThatThrownBy(() -> lines(Map.of("KAFKA_CFG_NODE_ID", "0", "KAFKA_NODE_ID", "1")))
+                .hasMessageStartingWith("KAFKA_CFG_NODE_ID and KAFKA_NODE_ID");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS_FILE", "KAFKA_TLS_CLIENT_AUTH",
+        "KAFKA_TLS_OUTSIDE_CLIENT_AUTH", "KAFKA_MOUNTED_CONF_DIR"})
+    void bitnamisOwnRestrictionsAreRefused(String variable) throws Exception {
+        assertThatThrownBy(() -> lines(Map.of(variable, "sesame"))).hasMessageStartingWith(variable)
+                .hasMessageNotContaining("sesame");
+        assertThat(lines(Map.of(variable, ""))).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA_CONTROLLER_PASSWORD, JAAS", "KAFKA_TLS_TRUSTSTORE_FILE, stores",
+        "KAFKA_NODE_ID_COMMAND, result", "KAFKA_CLUSTER_ID_FILE, without _FILE",
+        "KAFKA_ZOOKEEPER_CONNECT, cluster of its own"})
+    void whatOnlyBitnamisImageCouldApplyIsRefusedBesideItsVariables(String variable, String advice)
+            throws Exception {
+        assertThatThrownBy(() -> lines(Map.of(variable, "x", "KAFKA_CFG_NODE_ID", "0")))
+                .hasMessageContaining(advice);
+        assertThat(lines(Map.of(variable, "x", "KAFKA_NODE_ID", "0"))).contains("node.id=0");
+    }
+
+    @Test
+    void bitnamisDefaultOfClientCertificatesIsNotDroppedSilently() throws Exception {
+        String store = "KAFKA_CFG_SSL_KEYSTORE_LOCATION";
+        assertThatThrownBy(() -> lines(Map.of(store, "/a")))
+                .hasMessageContaining("KAFKA_CFG_SSL_CLIENT_AUTH");
+        assertThat(lines(Map.of(store, "/a", "KAFKA_CFG_SSL_CLIENT_AUTH", "none"))).hasSize(3);
+        assertThat(lines(Map.of("KAFKA_SSL_KEYSTORE_LOCATION", "/a", "KAFKA_CFG_NUM_PARTITIONS", "3")))
+                .hasSize(3);
+    }
+
+    @Test
+    void bitnamisScriptsAndFileAreNeverIgnored() throws Exception {
+        mount("/acls.sh", "docker-entrypoint-initdb.d/acls.sh", "ext4");
+        assertThatThrownBy(() -> lines(Map.of("KAFKA_CFG_NODE_ID", "0")))
+                .hasMessageContaining("does not run");
+        write("bitnami/kafka/config/server.properties", "listeners=SSL://:9092");
+        assertThatThrownBy(() -> lines(Map.of())).hasMessageContaining("does not run");
+        mounts.setLength(0);
+        assertThat(lines(Map.of())).contains("listeners=SSL://:9092");
+    }
+
+    @Test
+    void dataOfAnImageThatIgnoredBitnamisSettingsIsNotLeftBehind() throws Exception {
+        mount(NAMED, "bitnami", "ext4");
+        write(OWN + "/meta.properties", "");
+        String moved = root.resolve("bitnami/logs").toString();
+
+        assertThat(lines(Map.of("KAFKA_CFG_NODE_ID", "1"))).contains("log.dirs=" + root.resolve(OWN));
+        assertThatThrownBy(() -> lines(Map.of("KAFKA_CFG_LOG_DIRS", moved))).hasMessageContainingAll(OWN,
+                moved);
+        assertThat(lines(Map.of("KAFKA_LOG_DIRS", moved))).contains("log.dirs=" + moved);
+        write("bitnami/kafka/config/server.properties", "log.dirs=" + moved);
+        assertThatThrownBy(() -> lines(Map.of())).hasMessageContainingAll(OWN, moved);
+        write("bitnami/logs/meta.properties", "");
+        assertThat(lines(Map.of())).contains("log.dirs=" + moved);
     }
 
     private void mount(String source, String target, String type) {

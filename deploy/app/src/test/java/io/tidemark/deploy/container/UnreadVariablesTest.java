@@ -25,6 +25,18 @@ class UnreadVariablesTest {
         assertThat(check(variable, "")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", "KAFKA_CFG_CONTROLLER_QUORUM_VOTER",
+        "KAKFA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"})
+    void unreadControllersStopANodeThatWouldBeAlone(String variable) throws Exception {
+        assertThatThrownBy(() -> check(variable, "1@a:9093")).hasMessageContainingAll(variable,
+                "cluster of its own");
+        assertThat(check(variable, "")).isEmpty();
+        assertThat(new UnreadVariables(Map.of(variable, "1@a:9093"),
+                Map.of("controller.quorum.voters", "1@a:9093"))
+                .check()).hasSizeLessThan(2);
+    }
+
     @Test
     void anotherUnreadKeyCausesAWarningWithoutItsValue() throws Exception {
         assertThat(check("KAFA_SSL_KEY_PASSWORD", "sesame")).singleElement().asString()

@@ -35,7 +35,7 @@ import org.testcontainers.kafka.ConfluentKafkaContainer;
 import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/** Runs the image in place of apache/kafka and confluentinc/cp-kafka. */
+/** Runs the image in place of apache/kafka, confluentinc/cp-kafka and bitnami/kafka. */
 @EnabledIf(value = "io.tidemark.testing.system.containers.ContainersIT#engineAnswers", disabledReason = "No Docker engine answers, or it has no compose plug-in")
 class DropInImageIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -47,11 +47,11 @@ class DropInImageIT {
 
     static Stream<Arguments> files() {
         return Stream.of(Arguments.of("confluent-plain", "PLAINTEXT", 1),
-                Arguments.of("apache-plain", "PLAINTEXT", 1),
+                Arguments.of("apache-plain", "PLAINTEXT", 1), Arguments.of("bitnami", "PLAINTEXT", 2),
                 Arguments.of("apache-ssl", "SSL", 1), Arguments.of("separate-controllers", "PLAINTEXT", 6),
                 Arguments.of("apache-sasl", "SASL_PLAINTEXT", 1), Arguments.of("apache-file", "SSL", 1),
                 Arguments.of("confluent-scram", "SASL_SSL", 1), Arguments.of("three-nodes", "SSL", 3))
-                .limit(System.getProperty("campaign", "").equals("containers") ? Long.MAX_VALUE : 4);
+                .limit(System.getProperty("campaign", "").equals("containers") ? Long.MAX_VALUE : 5);
     }
 
     @ParameterizedTest(name = "{0}")

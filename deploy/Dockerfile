@@ -1,10 +1,19 @@
-# A node of Tidemark. Built from this directory once scripts/build has made the distribution in target/tidemark:
-# "scripts/compose up -d" does both. docs/reference/image.md says how to configure it.
-FROM eclipse-temurin:25-jre
+# A node of Tidemark; docs/reference/image.md says how to configure it. There are two ways to build it:
+#
+#   docker compose build               compiles the sources: the context is the project's root, and BUILD_IMAGE has Maven
+#   docker build -t tidemark deploy    takes the distribution that scripts/build has made
+ARG BUILD_IMAGE=eclipse-temurin:25-jre
 
+FROM $BUILD_IMAGE AS build
+# Without BuildKit this stage remains as an untagged image, which "docker image prune" can select by its label.
+LABEL io.tidemark.stage=build
+WORKDIR /context
+COPY . .
+RUN if [ -f pom.xml ]; then bash deploy/docker/assemble --compile; else bash docker/assemble; fi
+
+FROM eclipse-temurin:25-jre
 ENV TIDEMARK_CONTAINER=true LC_ALL=C.UTF-8
-COPY target/tidemark /opt/tidemark
-COPY docker /opt/tidemark/docker
+COPY --from=build /opt/tidemark /opt/tidemark
 RUN /opt/tidemark/docker/install
 
 USER 10001

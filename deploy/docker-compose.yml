@@ -1,5 +1,6 @@
 # Three nodes, each a broker and a controller, each with a volume of its own. "scripts/compose up -d" at the project's
-# root makes what is needed and brings them up; docs/getting-started/containers.md tells more.
+# root makes what is needed and brings them up, and compose.yaml there extends them for a machine that has only Docker.
+# docs/getting-started/containers.md tells more.
 #
 #   clients on this machine    127.0.0.1:19092,127.0.0.1:29092,127.0.0.1:39092
 #   clients in containers      tidemark-1:9092,tidemark-2:9092,tidemark-3:9092, in the network tidemark
@@ -27,7 +28,6 @@ x-logging: &logging
 
 x-node: &node
   image: ${TIDEMARK_IMAGE:-tidemark}
-  build: .
   # Also after a reboot, but not after "docker stop" and "docker kill".
   restart: unless-stopped
   # The heap, and beside it the page cache of what consumers read.
@@ -67,6 +67,8 @@ x-secure-node: &secure-node
 services:
   tidemark-1:
     <<: *node
+    # Builds the image for all services. Compose builds in parallel, and two builds of one tag can collide.
+    build: .
     ports:
       - 127.0.0.1:${TIDEMARK_PORT_1:-19092}:19092
       - 127.0.0.1:${TIDEMARK_HTTP_PORT_1:-8081}:8081

@@ -1,5 +1,7 @@
 package io.tidemark.broker.net;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,10 +11,13 @@ import java.util.stream.Stream;
 
 /** The files that this process has open, also deleted ones. */
 public final class OpenPaths {
+    private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
+
     private OpenPaths() {}
 
     public static List<String> below(Path directory) {
-        try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
+        assumeTrue(Files.isDirectory(DESCRIPTORS), "needs " + DESCRIPTORS);
+        try (Stream<Path> open = Files.list(DESCRIPTORS)) {
             Path real = directory.toRealPath();
             return open.map(OpenPaths::target).filter(each -> each.startsWith(real)).map(Path::toString)
                     .toList();

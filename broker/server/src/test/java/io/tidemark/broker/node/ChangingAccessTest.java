@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChangingAccessTest {
+    private static final long POLL_NANOS = 10_000_000;
     private static final Duration POLL = Duration.ofMillis(100);
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
             + " username=\"%1$s\" password=\"%1$s\"%2$s;";
@@ -227,6 +229,6 @@ class ChangingAccessTest {
     /** Repeats until it is so; the test's timeout ends it otherwise. */
     private static void until(Callable<Boolean> isSo) throws Exception {
         while (!isSo.call())
-            Thread.onSpinWait();
+            LockSupport.parkNanos(POLL_NANOS);
     }
 }

@@ -21,12 +21,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class StuckShardTest {
+    private static final long POLL_NANOS = 10_000_000;
+
     @TempDir
     Path root;
 
@@ -104,7 +107,7 @@ class StuckShardTest {
                 .newBuilder(URI.create("http://127.0.0.1:" + healthPort + "/health/ready")).build();
         try (HttpClient client = HttpClient.newHttpClient()) {
             while (client.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode() != status)
-                Thread.onSpinWait();
+                LockSupport.parkNanos(POLL_NANOS);
         }
     }
 }

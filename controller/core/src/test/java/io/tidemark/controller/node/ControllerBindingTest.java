@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where a controller listens. 127.0.0.2 stands for another interface of the machine. */
@@ -54,6 +56,7 @@ class ControllerBindingTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the address 127.0.0.2")
     void aListenerWithoutAHostStaysOnLoopbackWhereTheWholeQuorumIs() throws Exception {
         start("listeners=CONTROLLER://:" + port, "127.0.0.1", port);
 
@@ -62,6 +65,7 @@ class ControllerBindingTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the address 127.0.0.2")
     void aListenerForAllInterfacesIsOpenOnAll() throws Exception {
         start("listeners=CONTROLLER://0.0.0.0:" + port, "127.0.0.1", port);
 
@@ -69,6 +73,7 @@ class ControllerBindingTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the address 127.0.0.2")
     void aFileWhoseListenerMissesTheVotersAddressStillWorks() throws Exception {
         start("", "127.0.0.2", otherPort);
 
@@ -77,6 +82,7 @@ class ControllerBindingTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the address 127.0.0.2")
     void anAdvertisedAddressIsLeftToItsProxy() throws Exception {
         start("advertised.listeners=CONTROLLER://127.0.0.2:" + otherPort, "127.0.0.2", otherPort);
 

@@ -113,14 +113,13 @@ public final class ServerProcess implements AutoCloseable {
         return process.exitValue();
     }
 
-    private void signal(String name) throws Exception {
+    private void signal(String name) {
         if (remote != null) {
             remote.send(name);
             return;
         }
-        Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid())).inheritIO().start();
-        if (kill.waitFor() != 0)
-            throw new AssertionError("process " + pid() + " did not take SIG" + name);
+        // Every shell has kill built in, but a minimal system lacks the program.
+        SystemCommand.run(List.of("sh", "-c", "kill -s " + name + " " + pid()));
     }
 
     /** Waits for something that this process is to bring about. */

@@ -3,7 +3,9 @@ package io.tidemark.testing.bench.against;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ class EarlierBuildsTest {
 
     @BeforeEach
     void createRepository() {
+        assumeTrue(Command.isThere("git"), "needs git");
         git("init", "--quiet");
     }
 

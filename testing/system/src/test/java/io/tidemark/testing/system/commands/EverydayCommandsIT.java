@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searches, transactions, moves and profiles, on three nodes. */
@@ -206,11 +208,14 @@ class EverydayCommandsIT {
 
     @Test
     void anArgumentThatTheLocaleCannotReadIsRefused() throws Exception {
-        assertThat(shell("LC_ALL=C \"$0\" search names --key $'Zo\\303\\253'").err())
-                .contains("LC_ALL=C.UTF-8");
+        // On macOS the JVM reads its arguments as UTF-8 in any locale.
+        if (!OS.MAC.isCurrentOs())
+            assertThat(shell("LC_ALL=C \"$0\" search names --key $'Zo\\303\\253'").err())
+                    .contains("LC_ALL=C.UTF-8");
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
     void outputToAFullDiskFailsButToAClosedPipeDoesNot() throws Exception {
         Command.Ended full = shell("\"$0\" brokers list > /dev/full");
 

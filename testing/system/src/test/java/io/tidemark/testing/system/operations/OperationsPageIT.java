@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.testing.cluster.AotCache;
+import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ShortLivedJvm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,8 @@ class OperationsPageIT {
 
     @Test
     void everyCommandOfThePageDoesWhatItSaysAndNoRecordIsLost() throws Exception {
-        assumeTrue(run("true").waitFor() == 0, "needs root, unshare and ip for a network namespace");
+        assumeTrue(Command.isThere("unshare") && Command.isThere("ip") && run("true").waitFor() == 0,
+                "needs root, unshare and ip for a network namespace");
         packArchive();
         Process shell = run(PageCommands.read(HOME.resolve("docs/operations/operations.md")).script());
         try {

@@ -2,7 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import io.tidemark.testing.cluster.LogBatches;
 import io.tidemark.testing.cluster.Pause;
-import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.ServerCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,14 +30,14 @@ final class ReplicaBatches {
      * Returns the batches below a high watermark, which must be equal on all nodes. Waits until the nodes have caught
      * up, and fails if they do not, or differ.
      */
-    static List<Batch> sameOnAllNodes(TidemarkCluster cluster, TopicPartition partition, long highWatermark)
+    static List<Batch> sameOnAllNodes(ServerCluster cluster, TopicPartition partition, long highWatermark)
             throws Exception {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             List<List<Batch>> replicas = new ArrayList<>();
             for (int node = 1; node <= cluster.size(); node++)
                 replicas.add(below(highWatermark,
-                        cluster.metadataLog(node).resolveSibling(partition.toString())));
+                        cluster.logDirectory(node).resolve(partition.toString())));
             if (replicas.stream().distinct().count() == 1 && reaches(replicas.getFirst(), highWatermark))
                 return replicas.getFirst();
             if (System.nanoTime() > end)

@@ -3,7 +3,7 @@ package io.tidemark.testing.system.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.install.NotInstalled;
 import io.tidemark.testing.system.clients.ForeignClient.About;
 import java.nio.file.Files;
@@ -47,24 +47,15 @@ import org.opentest4j.TestAbortedException;
  * reason.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ForeignClientsIT {
+abstract class ForeignClientCases {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
-    private static final int NODES = 3;
+    private static final int NODES = SharedClusterIT.NODES;
     private static final int ORDINARY_RECORDS = 600;
 
     /** Larger than the maximum size of a partition's fetch, in one record. */
     private static final int BIG = 200_000;
-
-    /**
-     * Cluster defaults apply to kcat's topics, since kcat cannot specify any. The other settings prevent a failover on
-     * a busy machine.
-     */
-    private static final String SETTINGS = """
-            num.partitions=3
-            default.replication.factor=3
-            """ + TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS;
 
     @TempDir
     static Path directory;
@@ -77,24 +68,20 @@ class ForeignClientsIT {
 
     private static Path recordsFile;
     private static ForeignClients clients;
-    private static TidemarkCluster cluster;
+    private static ServerCluster cluster;
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start(ServerCluster shared) throws Exception {
         Path folder = Files.createDirectories(DISTRIBUTION.resolveSibling("clients"));
         clients = new ForeignClients(DISTRIBUTION, ROOT.resolve("testing/system/src/test/clients"), folder);
         records.addAll(records());
         recordsFile = directory.resolve("records.tsv").toAbsolutePath();
         Files.write(recordsFile, records.stream().map(WrittenRecord::line).toList());
-        cluster = TidemarkCluster.create(directory.resolve("cluster"), DISTRIBUTION.resolve("bin/tidemark"),
-                NODES, SETTINGS);
-        cluster.startAll();
+        cluster = shared;
     }
 
     @AfterAll
     static void stop() {
-        if (cluster != null)
-            cluster.close();
         List.of(records, written).forEach(List::clear);
         firstRead.clear();
     }
@@ -142,7 +129,7 @@ class ForeignClientsIT {
                 .sorted().collect(Collectors.groupingBy(ReadRecord::topic));
 
         assertThat(read).containsOnlyKeys(names(topics));
-        read.values().forEach(ForeignClientsIT::assertAllIsThereAndInOrder);
+        read.values().forEach(ForeignClientCases::assertAllIsThereAndInOrder);
         read.forEach((topic, all) -> assertThat(all).as("with the times that the first reader saw")
                 .isEqualTo(firstRead.computeIfAbsent(topic, _ -> all)));
     }

@@ -2,7 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.ServerCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +32,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,34 +41,27 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and that the nodes' log files hold identical batches. It uses the sample in the distribution, 5,000 records, which
  * {@code -Dcampaign=packages} writes twelve times; {@code -Dpackages=FILE} sets another file of that format.
  */
-class PackagesIT {
+abstract class PackageCases {
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));
     private static final int COPIES = System.getProperty("campaign", "").equals("packages") ? 12 : 1;
     private static final Path FILE = Path
             .of(System.getProperty("packages", DISTRIBUTION.resolve("sample/packages.jsonl.gz").toString()));
-    private static final int NODES = 3;
+    private static final int NODES = SharedClusterIT.NODES;
     private static final int PARTITIONS = 6;
     /** Long enough that a busy machine causes no retry: without idempotence a retry may duplicate records. */
     private static final int REQUEST_TIMEOUT_MS = 110_000;
 
-    @TempDir
-    static Path directory;
-
     private static final List<PackageRecord> records = new ArrayList<>();
-    private static TidemarkCluster cluster;
+    private static ServerCluster cluster;
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start(ServerCluster shared) throws Exception {
         Collections.nCopies(COPIES, PackageRecord.read(FILE)).forEach(records::addAll);
-        cluster = TidemarkCluster.create(directory.resolve("cluster"), DISTRIBUTION.resolve("bin/tidemark"),
-                NODES, TidemarkCluster.PATIENT);
-        cluster.startAll();
+        cluster = shared;
     }
 
     @AfterAll
     static void stop() {
-        if (cluster != null)
-            cluster.close();
         records.clear();
     }
 

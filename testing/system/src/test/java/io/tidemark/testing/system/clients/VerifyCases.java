@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ServerCluster;
-import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code tidemark verify} of the packed distribution, and its client processes, on three nodes. */
-class VerifyIT {
+abstract class VerifyCases {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -38,24 +36,14 @@ class VerifyIT {
             {"end":3,"at":6,"result":"ok","steps":[{"poll":"t-0","records":[1,1099511627777]}]}
             """;
 
-    @TempDir
-    static Path home;
-
     private static ServerCluster cluster;
 
     @TempDir
     Path temporary;
 
     @BeforeAll
-    static void startThreeNodes() throws Exception {
-        cluster = TidemarkCluster.create(home, LAUNCHER, 3,
-                TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS);
-        cluster.startAll();
-    }
-
-    @AfterAll
-    static void stopThem() {
-        cluster.close();
+    static void useCluster(ServerCluster shared) {
+        cluster = shared;
     }
 
     private static Admin admin() {

@@ -2,10 +2,8 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ServerCluster;
-import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.install.NotInstalled;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +32,7 @@ import org.opentest4j.TestAbortedException;
  * Tests groups of third-party clients: two members share six partitions, and one is killed. Several groups run at the
  * same time, since most of the time they wait for the session timeout; each test checks one of them.
  */
-class ForeignGroupsIT {
+abstract class ForeignGroupCases {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));
     private static final int AT_ONCE = 6;
@@ -43,15 +41,6 @@ class ForeignGroupsIT {
     private static final int SESSION_TIMEOUT_MS = 6_000;
     /** The time for the other member to notice the rebalance, rejoin and read, on a busy machine. */
     private static final int SLACK_MS = 9_000;
-
-    private static final String SETTINGS = """
-            offsets.topic.num.partitions=12
-            group.initial.rebalance.delay.ms=0
-            group.consumer.min.session.timeout.ms=6000
-            group.consumer.session.timeout.ms=6000
-            group.consumer.min.heartbeat.interval.ms=1000
-            group.consumer.heartbeat.interval.ms=1000
-            """ + TidemarkCluster.PATIENT;
 
     /**
      * A client and its assignment strategy.
@@ -88,9 +77,8 @@ class ForeignGroupsIT {
     private static KafkaProducer<String, String> producer;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = ChosenServers.create(directory.resolve("cluster"), 3, SETTINGS);
-        cluster.startAll();
+    static void start(ServerCluster shared) throws Exception {
+        cluster = shared;
         admin = Admin.create(
                 Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()));
         producer = new KafkaProducer<>(Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
@@ -122,8 +110,6 @@ class ForeignGroupsIT {
             producer.close();
         if (admin != null)
             admin.close();
-        if (cluster != null)
-            cluster.close();
         threads.close();
         running.clear();
     }

@@ -57,6 +57,8 @@
     <!-- Tests on the distribution wait for their nodes half of the time, so they get more. -->
     <it.forkCount>3</it.forkCount>
     <surefire.memory>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages}</surefire.memory>
+    <!-- A run starts about a hundred JVMs for tests. The nodes of the distribution still verify the product's classes. -->
+    <surefire.start>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</surefire.start>
     <huge.pages></huge.pages>
     <!-- How many of its last uses the report of a leaked buffer shows. With any, each use takes a stack trace. -->
     <leak.records>0</leak.records>
@@ -65,6 +67,13 @@
     <!-- Tests on the distribution, by their names: only these run then. -->
     <it.test></it.test>
     <skipUnitTests>false</skipUnitTests>
+    <!-- "quick" or "remainder" runs only that part of the tests. Two lists divide them. -->
+    <tier></tier>
+    <slow.unit.tests>${maven.multiModuleProjectDirectory}/testing/tiers/slow-unit-tests.txt</slow.unit.tests>
+    <quick.end-to-end.tests>${maven.multiModuleProjectDirectory}/testing/tiers/quick-end-to-end-tests.txt</quick.end-to-end.tests>
+    <it.pattern>**/*IT.java</it.pattern>
+    <skipOlderClients>false</skipOlderClients>
+    <coverage.agent></coverage.agent>
     <!-- Longer campaigns are asked for with -Dcampaign=NAME; see docs/internals/testing.md. -->
     <campaign></campaign>
 
@@ -114,6 +123,7 @@
     <kerby.version>2.1.2</kerby.version>
     <jazzer.version>0.30.0</jazzer.version>
     <archunit.version>1.5.1</archunit.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
   </properties>
@@ -493,15 +503,18 @@
             <id>default-test</id>
             <configuration>
               <skip>${skipUnitTests}</skip>
+              <includesFile>${unit.includesFile}</includesFile>
+              <excludesFile>${unit.excludesFile}</excludesFile>
             </configuration>
           </execution>
         </executions>
         <configuration>
-          <argLine>${surefire.memory} -XX:TieredStopAtLevel=${surefire.compiler} -Dtidemark.fork=${surefire.forkNumber} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${leak.records} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.io.tmpdir=${project.build.directory}"</argLine>
+          <argLine>${coverage.agent} ${surefire.memory} ${surefire.start} -XX:TieredStopAtLevel=${surefire.compiler} -Dtidemark.fork=${surefire.forkNumber} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${leak.records} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.io.tmpdir=${project.build.directory}"</argLine>
           <forkCount>${surefire.forkCount}</forkCount>
           <!-- The classes that take longest come early, so that no JVM is left alone with one at the end. -->
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
+          <reportsDirectory>${project.build.directory}/surefire-reports/${tier}</reportsDirectory>
           <environmentVariables>
             <!-- Amazon's client must not look for credentials at an address outside this machine. -->
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
@@ -702,6 +715,84 @@
       <properties>
         <huge.pages>-XX:+UseTransparentHugePages</huge.pages>
       </properties>
+    </profile>
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>tier</name>
+          <value>quick</value>
+        </property>
+      </activation>
+      <properties>
+        <unit.excludesFile>${slow.unit.tests}</unit.excludesFile>
+        <it.includesFile>${quick.end-to-end.tests}</it.includesFile>
+        <!-- Surefire adds the file's classes to those of the pattern. -->
+        <it.pattern>none</it.pattern>
+        <skipOlderClients>true</skipOlderClients>
+      </properties>
+    </profile>
+    <profile>
+      <id>remainder</id>
+      <activation>
+        <property>
+          <name>tier</name>
+          <value>remainder</value>
+        </property>
+      </activation>
+      <properties>
+        <unit.includesFile>${slow.unit.tests}</unit.includesFile>
+        <it.excludesFile>${quick.end-to-end.tests}</it.excludesFile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The property names a folder for JaCoCo and its data. NodeCoverage adds the agent to the nodes of tests. -->
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>tidemark.coverage</name>
+        </property>
+      </activation>
+      <properties>
+        <coverage.agent>"-javaagent:${tidemark.coverage}/jacoco-agent.jar=includes=io.tidemark.*,destfile=${tidemark.coverage}/tests.exec"</coverage.agent>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jacoco</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${tidemark.coverage}</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.jacoco</groupId>
+                      <artifactId>org.jacoco.agent</artifactId>
+                      <version>${jacoco.version}</version>
+                      <classifier>runtime</classifier>
+                      <destFileName>jacoco-agent.jar</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.jacoco</groupId>
+                      <artifactId>org.jacoco.cli</artifactId>
+                      <version>${jacoco.version}</version>
+                      <classifier>nodeps</classifier>
+                      <destFileName>jacoco-cli.jar</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>distribution-tests-alone</id>

@@ -43,8 +43,10 @@
               <!-- Of these, too, the longest come early so. -->
               <runOrder>alphabetical</runOrder>
               <includes>
-                <include>**/*IT.java</include>
+                <include>${it.pattern}</include>
               </includes>
+              <includesFile>${it.includesFile}</includesFile>
+              <excludesFile>${it.excludesFile}</excludesFile>
             </configuration>
           </execution>
         </executions>

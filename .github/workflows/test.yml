@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:
@@ -27,11 +27,15 @@ jobs:
           cache: maven
       - name: Allow the user namespaces that Chromium's sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      # The tests that need root are skipped, as .ci/allowed-skips.txt permits.
       - run: scripts/test
+      # The tests that need root are skipped, as .ci/allowed-skips.txt permits.
+      - if: ${{ !cancelled() }}
+        run: scripts/test --remainder
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
           name: test-reports
-          path: "*/*/target/surefire-reports"
+          path: |
+            */*/target/surefire-reports
+            target/test
           retention-days: 7

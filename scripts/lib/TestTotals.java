@@ -2,7 +2,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,17 +17,28 @@ import javax.xml.stream.XMLStreamReader;
  * Adds up the Surefire reports of all modules below the directory that is its first argument: prints each
  * test that was skipped with its reason, each that failed, and as the last line the totals. Exits with 1 when a
  * test failed or none ran. A second argument is the list of allowed skips; any other skip then counts as a failure.
+ * It also writes the time of each test class to a file, the longest first.
  */
 final class TestTotals {
     private static final int MODULE_DEPTH = 2;
+    private static final String TIMES = "target/test/times.txt";
 
     private final Optional<AllowedSkips> allowedSkips;
+    private final List<ClassTime> times = new ArrayList<>();
     private int tests;
     private int failed;
     private int skipped;
     private String suite = "";
     private String testClass = "";
     private String testName = "";
+
+    /** The folder of the report names the module and the tier. */
+    private record ClassTime(double seconds, String testClass, Path folder) {
+        String line(Path root) {
+            return String.format(Locale.ROOT, "%7.1f s  %-40s %s", seconds,
+                    testClass.substring(testClass.lastIndexOf('.') + 1), root.relativize(folder));
+        }
+    }
 
     /** A file with lines of {@code Class | reason} or {@code Class#method | reason}, where {@code *} is any text. */
     private record AllowedSkips(Path file, List<Pattern> tests) {
@@ -56,11 +70,20 @@ final class TestTotals {
     public static void main(String[] args) throws IOException, XMLStreamException {
         TestTotals totals = new TestTotals(
                 args.length > 1 ? Optional.of(AllowedSkips.read(Path.of(args[1]))) : Optional.empty());
-        for (Path report : reports(Path.of(args[0])))
+        Path root = Path.of(args[0]);
+        for (Path report : reports(root))
             totals.add(report);
+        totals.writeTimes(root);
         int passed = totals.tests - totals.failed - totals.skipped;
         System.out.printf("%d passed, %d failed, %d skipped%n", passed, totals.failed, totals.skipped);
         System.exit(totals.failed > 0 || totals.tests == 0 ? 1 : 0);
+    }
+
+    private void writeTimes(Path root) throws IOException {
+        Path file = root.resolve(TIMES);
+        Files.createDirectories(file.getParent());
+        times.sort(Comparator.comparingDouble(ClassTime::seconds).reversed());
+        Files.write(file, times.stream().map(time -> time.line(root)).toList());
     }
 
     private static List<Path> reports(Path root) throws IOException {
@@ -74,7 +97,7 @@ final class TestTotals {
     }
 
     private static Stream<Path> reportsIn(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.getFileName().toString().matches("TEST-.*\\.xml")).toList().stream();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
@@ -88,15 +111,17 @@ final class TestTotals {
             XMLStreamReader xml = factory.createXMLStreamReader(in);
             while (xml.hasNext()) {
                 if (xml.next() == XMLStreamReader.START_ELEMENT)
-                    take(xml);
+                    take(xml, report);
             }
         }
     }
 
-    private void take(XMLStreamReader xml) throws XMLStreamException {
+    private void take(XMLStreamReader xml, Path report) throws XMLStreamException {
         switch (xml.getLocalName()) {
             case "testsuite" -> {
                 suite = xml.getAttributeValue(null, "name");
+                times.add(new ClassTime(Double.parseDouble(xml.getAttributeValue(null, "time")), suite,
+                        report.getParent()));
                 tests += number(xml, "tests");
                 failed += number(xml, "failures") + number(xml, "errors");
                 skipped += number(xml, "skipped");

@@ -95,9 +95,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <skip>${skipOlderClients}</skip>
+        </configuration>
         <executions>
           <execution>
-            <!-- Kafka's clients of older releases, for ForeignClientsIT: with what each needs, on no class path of ours. -->
+            <!-- Kafka's clients of older releases, for ForeignClientCases: with what each needs, on no class path of ours. -->
             <id>kafka-clients-3.9</id>
             <phase>package</phase>
             <goals>

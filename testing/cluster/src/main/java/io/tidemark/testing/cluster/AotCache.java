@@ -38,12 +38,12 @@ public final class AotCache {
     /** Gets the directory of the recording, and the address of a node. A distribution keeps a cache that it has. */
     private static final String FOR_COMMANDS = """
             [[ ! -e lib/commands.aot ]] || exit 0
-            export TIDEMARK_BOOTSTRAP=$1 TIDEMARK_OPTS="-Xlog:disable -XX:AOTConfiguration=$0/commands"
+            export TIDEMARK_BOOTSTRAP=$2 TIDEMARK_OPTS="-Xlog:disable -XX:AOTConfiguration=$1/commands"
             TIDEMARK_OPTS+=" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTMode=record" \\
               bin/tidemark training-run -- --help "produce recorded" "consume recorded --until-end --group recorded" \\
               "topics describe recorded" "groups list" "cluster status"
-            TIDEMARK_OPTS+=" -XX:AOTMode=create -XX:AOTCacheOutput=$0/commands.aot" bin/tidemark --version
-            mv -- "$0/commands.aot" lib
+            TIDEMARK_OPTS+=" -XX:AOTMode=create -XX:AOTCacheOutput=$1/commands.aot" bin/tidemark --version
+            mv -- "$1/commands.aot" lib
             """;
 
     private static final String SIGN = "source bin/class-cache.sh && sign_class_cache lib";
@@ -52,6 +52,9 @@ public final class AotCache {
 
     /** What a process of the distribution has to find in its environment to use the cache. */
     public static Map<String, String> environment(Path launcher) throws Exception {
+        // The JVM cannot use the cache together with an agent that rewrites classes.
+        if (NodeCoverage.IS_ENABLED && Files.exists(launcher))
+            return Map.of(OPTIONS, ShortLivedJvm.nodeOptions() + " " + NodeCoverage.jvmFlags());
         return environment(launcher, "");
     }
 
@@ -100,8 +103,8 @@ public final class AotCache {
     }
 
     private static void inDistribution(Path launcher, String script, String... arguments) {
-        List<String> command = new ArrayList<>(
-                List.of("env", "--chdir=" + launcher.resolveSibling(".."), "bash", "-euc", script));
+        List<String> command = new ArrayList<>(List.of("bash", "-euc", "cd -- \"$0\"\n" + script,
+                launcher.resolveSibling("..").toString()));
         command.addAll(List.of(arguments));
         SystemCommand.run(command);
     }

@@ -20,7 +20,7 @@ class TestTotalsTest {
 
     /** A test that passed, and skips of a method, of an invocation with parameters, and of a whole class. */
     private static final String REPORT = """
-            <testsuite name="a.b.DiskIT" tests="4" failures="0" errors="0" skipped="3">
+            <testsuite name="a.b.DiskIT" time="2.54" tests="4" failures="0" errors="0" skipped="3">
               <testcase classname="a.b.DiskIT" name="passes"/>
               <testcase classname="a.b.DiskIT" name="fills"><skipped message="needs root"/></testcase>
               <testcase classname="a.b.DiskIT" name="fillsTwice(int)[1]"><skipped message="needs root"/></testcase>
@@ -52,6 +52,20 @@ class TestTotalsTest {
         assertThat(result.lines()).contains("skipped a.b.DiskIT.fills: needs root")
                 .endsWith("1 passed, 0 failed, 3 skipped");
         assertThat(result.exitCode()).isZero();
+    }
+
+    @Test
+    void theReportsOfATierAreCountedAndTheLongestClassIsListedFirst() throws Exception {
+        Path quick = Files.createDirectories(root.resolve("folder/module/target/surefire-reports/quick"));
+        Files.writeString(quick.resolve("TEST-a.LogTest.xml"), """
+                <testsuite name="a.LogTest" time="11.0" tests="3" failures="1"/>
+                """);
+
+        assertThat(run().lines()).endsWith("3 passed, 1 failed, 3 skipped");
+        assertThat(root.resolve("target/test/times.txt")).content().isEqualToNormalizingWhitespace("""
+                11.0 s LogTest folder/module/target/surefire-reports/quick
+                2.5 s DiskIT folder/module/target/surefire-reports
+                """);
     }
 
     @Test

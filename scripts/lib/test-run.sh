@@ -59,12 +59,11 @@ follow_maven() {
       *) printf '%s\n' "$line" ;;
     esac
   done
-  ((${#failed[@]} > 0)) || return 0
   # Surefire reports a failure before it has flushed the class's output.
-  for class in "${failed[@]}"; do
+  for class in ${failed[@]+"${failed[@]}"}; do
     show_output "$class"
   done
-  return 1
+  [[ -z ${failed[0]-} ]]
 }
 
 # show_output CLASS: prints the end of a test class's output.

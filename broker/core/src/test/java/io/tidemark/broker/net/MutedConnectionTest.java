@@ -1,7 +1,9 @@
 package io.tidemark.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.netty.channel.epoll.Epoll;
 import io.tidemark.broker.net.TestNetwork.ReceivedRequest;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.sim.SimulatedClock;
@@ -49,6 +51,7 @@ class MutedConnectionTest {
 
     @Test
     void aClientThatDisconnectsIsNoticedAndItsRequestsAreHandled() throws Exception {
+        assumeTrue(Epoll.isAvailable(), "Only epoll reports the end of a connection that is not read.");
         try (TestNetwork network = new TestNetwork(LIMITS, Integer.MAX_VALUE)) {
             try (RawClient client = network.client()) {
                 client.send(metadata(1));

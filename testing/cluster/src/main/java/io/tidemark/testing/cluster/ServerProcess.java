@@ -113,13 +113,15 @@ public final class ServerProcess implements AutoCloseable {
         return process.exitValue();
     }
 
-    private void signal(String name) {
+    private void signal(String name) throws Exception {
         if (remote != null) {
             remote.send(name);
             return;
         }
         // Every shell has kill built in, but a minimal system lacks the program.
-        SystemCommand.run(List.of("sh", "-c", "kill -s " + name + " " + pid()));
+        Process kill = new ProcessBuilder("sh", "-c", "kill -s " + name + " " + pid()).inheritIO().start();
+        if (kill.waitFor() != 0)
+            throw new AssertionError("process " + pid() + " did not take SIG" + name);
     }
 
     /** Waits for something that this process is to bring about. */

@@ -67,7 +67,7 @@ x-secure-node: &secure-node
 services:
   tidemark-1:
     <<: *node
-    # Builds the image for all services. Compose builds in parallel, and two builds of one tag can collide.
+    # Builds the image for its cluster. Compose builds in parallel, and two builds of one tag can collide.
     build: .
     ports:
       - 127.0.0.1:${TIDEMARK_PORT_1:-19092}:19092
@@ -148,6 +148,7 @@ services:
   # Writes certificates, the administrator's password and the nodes' files, where they are missing.
   security:
     <<: *node
+    build: .
     profiles:
       - secure
     restart: "no"

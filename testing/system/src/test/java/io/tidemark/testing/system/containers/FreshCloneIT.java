@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Builds the image as someone who has only Docker. A script stands in for Maven, which would take minutes. */
 @EnabledIf(value = "io.tidemark.testing.system.containers.ContainersIT#engineAnswers", disabledReason = "No Docker engine answers, or it has no compose plug-in")
@@ -70,11 +70,12 @@ class FreshCloneIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"compose.yaml", "deploy/docker-compose.yml"})
-    void oneServiceBuildsTheImageOfAllNodes(String file) throws Exception {
+    @CsvSource({"compose.yaml, false", "deploy/docker-compose.yml, false", "deploy/docker-compose.yml, true"})
+    void oneServiceBuildsTheImageOfEachCluster(String file, boolean isSecure) throws Exception {
         String config = shell("docker compose -f \"$ROOT\"/" + file + " --profile secure config");
         List<String> nodes = Stream.of(config.split("(?m)^(?= {0,2}\\S)", -1))
-                .filter(service -> service.contains("    image: " + image + "\n")).toList();
+                .filter(service -> service.contains("    image: " + image + "\n"))
+                .filter(service -> service.contains("    profiles:") == isSecure).toList();
 
         assertThat(nodes).hasSizeGreaterThanOrEqualTo(ComposedCluster.NODES)
                 .filteredOn(service -> service.contains("    build:")).hasSize(1);

@@ -1,7 +1,5 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.replication.pages.CachedPages;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +13,7 @@ import io.tidemark.common.wire.WireLimits;
 import io.tidemark.replication.directory.StandaloneLog;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.pages.CachedPages;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
@@ -27,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;

@@ -1,15 +1,16 @@
 package io.tidemark.replication.pages;
 
-import java.nio.ByteBuffer;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import java.io.IOException;
-import java.nio.file.Path;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
-import org.junit.jupiter.api.Test;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 class CachedPagesTest {
     private final SimulatedClock clock = new SimulatedClock();

@@ -1,9 +1,8 @@
 package io.tidemark.replication.space;
 
-import io.tidemark.common.port.BallastDisk;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.BallastDisk;
 import io.tidemark.common.port.Disk;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedScheduler;
@@ -11,6 +10,7 @@ import io.tidemark.sim.SimulatedShard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

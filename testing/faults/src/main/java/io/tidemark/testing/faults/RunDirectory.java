@@ -27,7 +27,7 @@ import java.util.Locale;
  * registry.txt      the calls of the schema registry, if the run has any
  * usage.tsv         the samples of a steady run
  * flood.err         the errors of the writers of a saturating load
- * nodes/            the nodes' configuration and output
+ * nodes/            the nodes' configuration and output, and their metadata logs after a check of liveness
  * replicas/         copies of the replicas that differ
  * verdict.json      figures and findings
  * report.html       the same for people, with a chart

@@ -125,19 +125,20 @@ public final class Machines implements AutoCloseable {
         return cluster.process(node);
     }
 
-    /** Counts the ISR exits, fencings and elections so far, in copies of the nodes' metadata logs. */
+    /**
+     * Counts the ISR exits, fencings and elections so far, in copies of the nodes' metadata logs. The copies stay beside
+     * the nodes' output until the next count, so that the events can be looked up.
+     */
     public Disruptions disruptions() throws IOException {
-        List<Path> copies = cluster.nodes().stream().map(node -> output(node).resolveSibling("metadata-copy"))
-                .toList();
-        try {
-            for (int node : cluster.nodes())
-                hosts.download(node, logDirectory(node).resolve(MetadataLogFormat.DIRECTORY),
-                        copies.get(node - 1).resolve(MetadataLogFormat.DIRECTORY));
-            return cluster.metadataFormat().count(copies);
-        } finally {
-            for (Path each : copies)
-                DirectoryTree.delete(each);
+        List<Path> copies = new ArrayList<>();
+        for (int node : cluster.nodes()) {
+            Path copy = output(node).resolveSibling("metadata-copy");
+            DirectoryTree.delete(copy);
+            hosts.download(node, logDirectory(node).resolve(MetadataLogFormat.DIRECTORY),
+                    copy.resolve(MetadataLogFormat.DIRECTORY));
+            copies.add(copy);
         }
+        return cluster.metadataFormat().count(copies);
     }
 
     /** Whether the nodes have {@link #disks}. */

@@ -25,6 +25,9 @@ final class DisruptionTally {
 
     private final Predicate<Uuid> isCounted;
     private final Map<Key, State> partitions = new HashMap<>();
+
+    /** The partitions whose replicas have changed since their last election. */
+    private final Set<Key> reassigned = new HashSet<>();
     private final Set<Integer> fenced = new HashSet<>();
     private final Set<Integer> terms = new HashSet<>();
     private int isrExits;
@@ -52,8 +55,17 @@ final class DisruptionTally {
             if (!after.isr().contains(replica) && after.replicas().contains(replica))
                 isrExits++;
         }
-        if (after.leader() >= 0 && after.leader() != before.leader())
+        if (!before.replicas().isEmpty() && !after.replicas().equals(before.replicas()))
+            reassigned.add(key);
+        if (after.leader() >= 0 && after.leader() != before.leader()
+                && !(reassigned.remove(key) && isRequested(before.leader(), after)))
             elections++;
+    }
+
+    /** Whether a reassignment explains a new leader: it has removed the former one, or prefers the new one to it. */
+    private static boolean isRequested(int formerLeader, State after) {
+        return formerLeader >= 0 && (!after.replicas().contains(formerLeader)
+                || (after.leader() == after.replicas().getFirst() && after.isr().contains(formerLeader)));
     }
 
     void setFenced(int broker, boolean isFenced) {

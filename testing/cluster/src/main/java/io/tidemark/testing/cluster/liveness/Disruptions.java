@@ -5,7 +5,8 @@ package io.tidemark.testing.cluster.liveness;
  *
  * @param isrExits how often a replica left an ISR while it was still assigned to the partition
  * @param fencings how often a broker that served was fenced
- * @param elections how often a partition got another leader, or got one after it had none
+ * @param elections how often a partition got another leader, or got one after it had none; not if a reassignment
+ *     asked for that
  * @param controllerElections how many leaders the quorum had after its first
  * @param isComplete false if the start of the metadata log was deleted, so that the counts may be too low
  */

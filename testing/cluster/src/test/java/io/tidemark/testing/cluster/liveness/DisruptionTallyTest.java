@@ -40,6 +40,32 @@ class DisruptionTallyTest {
     }
 
     @Test
+    void aReassignmentThatRemovesTheLeaderIsNoDisruption() {
+        tally.changed(KEY, new DisruptionTally.Fields(List.of(3, 2), List.of(3, 2), 3));
+
+        assertThat(tally.total(true)).isEqualTo(Disruptions.NONE);
+    }
+
+    @Test
+    void aReassignmentExplainsOneElectionOfItsPreferredLeader() {
+        tally.changed(KEY, new DisruptionTally.Fields(List.of(2, 1, 3), List.of(2, 1, 3), null));
+        tally.changed(KEY, new DisruptionTally.Fields(null, null, 2));
+        assertThat(tally.total(true)).isEqualTo(Disruptions.NONE);
+
+        tally.changed(KEY, new DisruptionTally.Fields(null, null, 3));
+        tally.changed(KEY, new DisruptionTally.Fields(null, null, 2));
+        assertThat(tally.total(true).elections()).isEqualTo(2);
+    }
+
+    @Test
+    void aLeaderThatFailsAfterAReassignmentIsAnElection() {
+        tally.changed(KEY, new DisruptionTally.Fields(List.of(2, 1, 3), List.of(2, 1, 3), null));
+        tally.changed(KEY, new DisruptionTally.Fields(null, List.of(2, 3), 2));
+
+        assertThat(tally.total(true)).isEqualTo(new Disruptions(1, 0, 1, 0, true));
+    }
+
+    @Test
     void aLeaderThatReturnsAfterNoneIsOneElection() {
         tally.changed(KEY, new DisruptionTally.Fields(null, null, -1));
         tally.changed(KEY, new DisruptionTally.Fields(null, null, 1));

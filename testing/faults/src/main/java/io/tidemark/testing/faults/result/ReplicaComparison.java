@@ -85,7 +85,7 @@ public final class ReplicaComparison {
             if (broken == null)
                 broken = advance(b, 0);
             // Retention deletes old segments on each replica by itself.
-            long start = Math.max(a.batch == null ? 0 : a.offset(), b.batch == null ? 0 : b.offset());
+            long start = Math.max(startOf(a, logs), startOf(b, logs));
             if (broken == null && a.offset() < start)
                 broken = advance(a, start);
             if (broken == null && b.offset() < start)
@@ -100,6 +100,12 @@ public final class ReplicaComparison {
             }
             return broken;
         }
+    }
+
+    /** A replica whose records have all been deleted begins at its empty segment. */
+    private static long startOf(Replica replica, ReplicaLogs logs) throws IOException {
+        return replica.batch != null ? replica.offset()
+                : LogBatches.startOffset(Objects.requireNonNull(logs.directories().get(replica.node)));
     }
 
     private static LogBatches batches(ReplicaLogs logs, int node) throws IOException {

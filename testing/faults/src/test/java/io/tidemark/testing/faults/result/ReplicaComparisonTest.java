@@ -83,6 +83,17 @@ class ReplicaComparisonTest {
     }
 
     @Test
+    void anEmptyReplicaLacksOnlyTheRecordsFromItsSegmentOn() throws IOException {
+        write(1, 0, 0, 5, "a");
+        Files.createFile(
+                Files.createDirectory(directory.resolve("node-2")).resolve("%020d.log".formatted(10)));
+        assertThat(compare(10, false)).isNull();
+
+        write(1, 0, 10, 5, "b");
+        assertThat(compare(20, false)).contains("at offset 10", "node 2 has none");
+    }
+
+    @Test
     void aFlippedBitIsReportedAsDamage() throws IOException {
         write(1, 0, 0, 5, "a");
         write(2, 0, 0, 5, "a");

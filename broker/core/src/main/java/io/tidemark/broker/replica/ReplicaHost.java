@@ -171,6 +171,7 @@ public final class ReplicaHost {
         ReplicationLimits standard = ReplicationLimits.DEFAULT;
         long lagMs = dependencies.node().get(ReplicationKeys.REPLICA_LAG_TIME_MAX_MS);
         return new ReplicationLimits(lagMs, Math.min(lagMs, standard.quickLagMs()),
+                standard.firstQuickLagMs(),
                 replacedAfterMs(standard.quickLagMs()), standard.isrRetryMs(), standard.ioRetryMs(),
                 standard.maxWaitingProduces(), standard.maxWaitingFetches(), standard.maxWaitingDeletes(),
                 flushCheckMs(), dependencies.shards().size());

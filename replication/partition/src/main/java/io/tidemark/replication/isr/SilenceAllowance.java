@@ -9,7 +9,9 @@ import io.tidemark.replication.replica.ReplicationLimits;
 /**
  * How long a member may fetch nothing of a partition before it counts as silent. That is
  * {@link ReplicationLimits#quickLagMs}, and up to {@link ReplicationLimits#stallMs} if there is a sign that it is merely
- * busy. On a starved machine these times stretch, up to the lag time. Owned by the shard; one entry for each broker.
+ * busy. On a starved machine these times stretch, up to the lag time. A shard assumes such a machine when its first
+ * writers wait: no timer has measured it yet, and the followers of a new cluster are still loading their classes. Owned
+ * by the shard; one entry for each broker.
  */
 final class SilenceAllowance {
     /** A member may take this many times as long for a fetch as any has recently. */
@@ -23,11 +25,13 @@ final class SilenceAllowance {
     /** A timer waits for a processor once, and a fetch about this many times. */
     private static final int WAITS_PER_FETCH = 6;
 
+    private static final long NO_SAMPLE = Long.MIN_VALUE;
+
     private final ReplicationLimits limits;
     private final IntLongHashMap activeUntilMs = new IntLongHashMap();
     private final TimerLag timers = new TimerLag();
     private final DelayAllowance starvation;
-    private long nextSampleMs = Long.MIN_VALUE;
+    private long nextSampleMs = NO_SAMPLE;
     private long slowestFetchMs;
     private long slowestExpiryMs = Long.MIN_VALUE;
 
@@ -60,6 +64,8 @@ final class SilenceAllowance {
     void timerFired(long lateMs, boolean isPause, long nowMs) {
         if (!isPause && lateMs > TimerLag.BUSY_LAG_MS)
             acknowledged(WAITS_PER_FETCH * (lateMs - TimerLag.BUSY_LAG_MS), nowMs);
+        if (nextSampleMs == NO_SAMPLE)
+            starvation.raiseTo(limits.firstQuickLagMs());
         if (nowMs >= nextSampleMs) {
             nextSampleMs = nowMs + SAMPLE_INTERVAL_MS;
             timers.onExpired(lateMs);

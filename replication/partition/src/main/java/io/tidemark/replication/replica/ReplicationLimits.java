@@ -7,6 +7,7 @@ package io.tidemark.replication.replica;
  *     leaves the ISR
  * @param quickLagMs a follower that has not fetched for this long, while a produce request with acks=all waits for
  *     it, is removed from the ISR if enough members remain
+ * @param firstQuickLagMs the quick lag when a shard's first writers wait; it falls to the usual one within seconds
  * @param replacedAfterMs a leader whose ISR proposal has been unsettled for this long, while followers are silent,
  *     assumes that it has been replaced
  * @param isrRetryMs how long a leader waits before it repeats an ISR proposal that was refused or had no response
@@ -18,10 +19,11 @@ package io.tidemark.replication.replica;
  *     flush by {@code flush.ms}; 1 flushes them exactly when they are due
  * @param shards the number of the node's shards, which share its links to the followers
  */
-public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long replacedAfterMs,
-        long isrRetryMs, long ioRetryMs,
+public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long firstQuickLagMs,
+        long replacedAfterMs, long isrRetryMs, long ioRetryMs,
         int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs, int shards) {
-    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 1_150, 100, 20, 10_000,
+    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 10_000, 1_150, 100, 20,
+            10_000,
             10_000, 100, 1, 1);
 
     /** Clients' timeouts do not grow with the lag time, so a longer one than this does not widen the window. */

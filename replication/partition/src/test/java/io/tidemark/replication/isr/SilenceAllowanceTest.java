@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.port.delay.TimerLag;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.sim.SimulatedClock;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SilenceAllowanceTest {
@@ -22,6 +23,26 @@ class SilenceAllowanceTest {
 
     private long allowedMs() {
         return allowance.allowedMs(new ReplicaProgress(2, 0), false, clock.monotonicMs());
+    }
+
+    @BeforeEach
+    void warmUp() {
+        fireTimers(100, 0);
+    }
+
+    @Test
+    void followersGetMoreTimeWhenTheFirstWritersWaitHoweverLongTheShardWasIdle() {
+        SilenceAllowance first = new SilenceAllowance(clock, LIMITS);
+        ReplicaProgress follower = new ReplicaProgress(2, 0);
+        clock.advanceMs(3_600_000);
+
+        first.timerFired(0, false, clock.monotonicMs());
+        clock.advanceMs(LIMITS.stallMs());
+        assertThat(first.allowedMs(follower, false, clock.monotonicMs())).isGreaterThan(LIMITS.stallMs());
+
+        clock.advanceMs(LIMITS.replicaLagTimeMaxMs() - LIMITS.stallMs());
+        first.timerFired(0, false, clock.monotonicMs());
+        assertThat(first.allowedMs(follower, false, clock.monotonicMs())).isEqualTo(LIMITS.quickLagMs());
     }
 
     @Test

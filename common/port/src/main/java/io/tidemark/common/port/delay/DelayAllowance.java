@@ -38,7 +38,12 @@ public final class DelayAllowance {
 
     /** Records a delay that has just ended. One that the allowance already covers twice changes nothing. */
     public void observe(long delayMs) {
-        int neededMs = (int) Math.min(maxMs, (long) HEADROOM * Math.clamp(delayMs, 0, maxMs));
+        raiseTo((long) HEADROOM * Math.clamp(delayMs, 0, maxMs));
+    }
+
+    /** Raises the allowance to this many milliseconds, or to its bound. It decays from there. */
+    public void raiseTo(long allowanceMs) {
+        int neededMs = Math.clamp(allowanceMs, 0, maxMs);
         long nowMs = clock.monotonicMs();
         peak.updateAndGet(last -> neededMs > decayedMs(last, nowMs) ? new Peak(neededMs, nowMs) : last);
     }

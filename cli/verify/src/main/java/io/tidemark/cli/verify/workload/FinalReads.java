@@ -9,11 +9,13 @@ import io.tidemark.cli.verify.history.OperationStep.Polled;
 import io.tidemark.cli.verify.history.ReadRecordList;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -80,13 +82,19 @@ public final class FinalReads {
         List<String> problems = new ArrayList<>();
         try (Consumer<byte[], byte[]> consumer = context
                 .consumer(isReadCommitted, Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none"))) {
-            for (TopicPartition each : partitions(listTopics(history))) {
-                String problem = done.contains(each) ? "" : read(each, consumer, context, history);
+            Queue<TopicPartition> left = new ArrayDeque<>(partitions(listTopics(history)));
+            left.removeAll(done);
+            while (!left.isEmpty() && !context.isOver()) {
+                TopicPartition next = left.remove();
+                String problem = read(next, consumer, context, history);
                 if (problem.isEmpty())
-                    done.add(each);
+                    done.add(next);
                 else
                     problems.add(problem);
             }
+            if (!left.isEmpty())
+                problems.add("partitions that were not begun: %,d, from %s on".formatted(left.size(),
+                        left.element()));
             listTopics(history); // By now each broker has the newest metadata.
         } catch (CommandException | KafkaException | IllegalStateException e) {
             problems.add(ClientFailures.text(e));

@@ -137,12 +137,18 @@ public final class CachedPages {
      * @return false if that has failed; {@link #isCached} throws the failure
      */
     public boolean load(long from, long to, ByteBuffer buffer) {
+        return load(from, to, buffer, () -> {});
+    }
+
+    /** The same after a scan of the range, which may fail. What the scan has brought into the cache is not read again. */
+    public boolean load(long from, long to, ByteBuffer buffer, Runnable scan) {
         loadedUntil.accumulateAndGet(to, Math::max);
         long at = from;
         try {
             // The kernel's read-ahead would continue on the shard that reads these pages next.
             file.disableReadAhead();
-            for (; at < to; at += buffer.capacity())
+            scan.run();
+            for (at += Math.max(0, file.cachedBytes(from, to - from)); at < to; at += buffer.capacity())
                 file.read(buffer.clear().limit((int) Math.min(buffer.capacity(), to - at)), at);
             if (file.cachedBytes(from, to - from) < to - from)
                 assume(from, to, null);

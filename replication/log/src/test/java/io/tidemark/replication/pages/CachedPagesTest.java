@@ -45,6 +45,18 @@ class CachedPagesTest {
     }
 
     @Test
+    void aLoadReadsOnlyWhatItsScanHasLeftOut() throws IOException {
+        disk.pageCache().evictPages();
+        ByteBuffer buffer = ByteBuffer.allocate(100_000);
+
+        assertThat(pages.load(0, 100_000, buffer, () -> pages.load(0, 65_536, ByteBuffer.allocate(65_536))))
+                .isTrue();
+
+        assertThat(buffer.position()).isEqualTo(100_000 - 65_536);
+        assertThat(pages.isCached(0, 100_000)).isTrue();
+    }
+
+    @Test
     void theEvictionOfLoadedPagesIsNoticedAtOnce() throws IOException {
         assertThat(pages.load(0, 50_000, ByteBuffer.allocate(50_000))).isTrue();
         assertThat(pages.isCached(0, 50_000)).isTrue();

@@ -116,8 +116,10 @@ final class SegmentLoads {
             SegmentVerification.@Nullable ChunkCheck check) implements PageLoad {
         @Override
         public void run(ByteBuffer buffer) {
-            if (Objects.requireNonNull(file.pages()).load(from, to, buffer) && check != null)
-                check.run(file.file(), buffer);
+            Objects.requireNonNull(file.pages()).load(from, to, buffer, () -> {
+                if (check != null)
+                    check.run(file.file(), buffer);
+            });
             file.release();
         }
 

@@ -30,9 +30,13 @@ final class StalledBrokers {
 
     private static final Logger LOG = LoggerFactory.getLogger(StalledBrokers.class);
 
-    /** The inputs of a sweep, which is not repeated until they change. */
+    /**
+     * The inputs of a sweep, which is not repeated until they change.
+     *
+     * @param staysUnfenced whether an earlier sweep of this stall has not led to a fencing
+     */
     private record Comparison(Successors successors, boolean isStuck, List<StalledTopic> topics,
-            long metadataOffset) {
+            boolean staysUnfenced, long metadataOffset) {
         Predicate<TopicPartition> stalledPartitions() {
             Set<TopicPartition> named = new HashSet<>();
             for (StalledTopic topic : topics)
@@ -108,11 +112,12 @@ final class StalledBrokers {
                 brokers(each -> each.isBetterThan(stalled)), stalled.stalledMs() >= LASTING_MS);
         Comparison comparison = new Comparison(successors,
                 stalled.report().getStuckMs() >= patience.toleratedStallMs(broker.id()),
-                stalled.report().getTopicsList(), controller.newest().endOffset());
+                stalled.report().getTopicsList(), swept.containsKey(broker.id()),
+                controller.newest().endOffset());
         if (successors.better().isEmpty() || comparison.equals(swept.put(broker.id(), comparison)))
             return;
         StalledBrokerSweep sweep = new StalledBrokerSweep(broker.id(), broker.epoch(),
-                comparison.stalledPartitions(), successors);
+                comparison.stalledPartitions(), successors, comparison.staysUnfenced());
         sweeps.begin(BrokerSweeps.Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
             if (outcome instanceof Outcome.Answered<?>)
                 onSwept(broker, stalled, comparison, sweep);

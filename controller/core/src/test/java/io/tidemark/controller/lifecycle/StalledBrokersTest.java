@@ -112,6 +112,26 @@ class StalledBrokersTest {
     }
 
     @Test
+    void stuckBrokerThatCannotBeFencedLeavesTheIsrsInWhichItFollows() {
+        fixture.topic(new int[] {1}, new int[] {2, 3, 1});
+        getsStuck(1);
+        fixture.runForMs(1_800);
+        assertThat(fixture.isFenced(1)).isFalse();
+        assertThat(fixture.partition(1).isr().toList()).containsExactly(2, 3);
+        assertThat(fixture.partition(1).leader()).isEqualTo(2);
+        assertThat(fixture.partition(1).leaderEpoch()).isOne();
+        assertNothingChangesFor(20_000);
+    }
+
+    @Test
+    void stuckFollowerStaysWhereTooFewOthersWork() {
+        fixture.topic(new int[] {1}, new int[] {2}, new int[] {3, 2, 1});
+        getsStuck(1);
+        getsStuck(2);
+        assertNothingChangesFor(20_000);
+    }
+
+    @Test
     void singleWorkingReplicaTakesOverOnlyAfterALongStall() {
         fixture.topic(new int[] {1, 2, 3});
         getsStuck(1);

@@ -3,6 +3,7 @@ package io.tidemark.controller.decision.partition;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -14,8 +15,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the leadership of a stalled broker's partitions to replicas that are doing better, and leaves all others as they
- * are. The new ISR has only members that work, since its writers would otherwise wait as before.
+ * Moves the leadership of a stalled broker's partitions to replicas that are doing better. The new ISR has only members
+ * that work, since its writers would otherwise wait as before. If the broker cannot be fenced, it is also removed from
+ * the ISRs in which it follows, as far as they have enough other members that work.
  */
 public final class StalledBrokerSweep extends BrokerSweep {
     /**
@@ -29,14 +31,16 @@ public final class StalledBrokerSweep extends BrokerSweep {
 
     private final Predicate<TopicPartition> isStalled;
     private final Successors successors;
+    private final boolean staysUnfenced;
     private int moved;
     private boolean isStillNeeded;
 
     public StalledBrokerSweep(int brokerId, long brokerEpoch, Predicate<TopicPartition> isStalled,
-            Successors successors) {
+            Successors successors, boolean staysUnfenced) {
         super(brokerId, brokerEpoch);
         this.isStalled = isStalled;
         this.successors = successors;
+        this.staysUnfenced = staysUnfenced;
     }
 
     @Override
@@ -54,14 +58,24 @@ public final class StalledBrokerSweep extends BrokerSweep {
         List<Integer> working = was.isr().toList().stream()
                 .filter(id -> successors.working().contains(id) && partitions.eligibility().mayLead(was, id))
                 .toList();
+        boolean areEnough = working.size() >= partitions.minInsyncReplicas(topic, was);
         boolean isReplaceable = working.stream().anyMatch(successors.better()::contains)
-                && (successors.isLasting() || working.size() >= partitions.minInsyncReplicas(topic, was));
+                && (successors.isLasting() || areEnough);
         isStillNeeded |= !isReplaceable;
-        if (!isReplaceable || was.leader() != brokerId)
+        if (!isReplaceable)
             return null;
+        if (was.leader() != brokerId)
+            return staysUnfenced && areEnough && working.contains(was.leader())
+                    ? removeFollower(topic, partition, was) : null;
         moved++;
         return partitions.record(topic, partition, was,
                 RequestedChange.none(was).withIsr(BrokerIds.copyOf(working)));
+    }
+
+    /** Without a new leader epoch, the leader of an idle partition would add it again before it has fetched. */
+    private @Nullable MetadataRecord removeFollower(TopicImage topic, int partition, PartitionImage was) {
+        return new PartitionChangeBuilder(topic.id(), partition, was).isr(was.isr().minus(brokerId))
+                .newLeaderEpoch().toRecord().orElse(null);
     }
 
     /** Returns how many leaders were moved. */

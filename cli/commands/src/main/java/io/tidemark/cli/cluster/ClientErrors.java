@@ -53,7 +53,7 @@ final class ClientErrors {
         String reason = reason(cause);
         return switch (cause) {
             case TimeoutException _ -> "The cluster at " + servers + " did not answer in time (" + reason
-                    + "); its nodes may be starting, have too many connections, or require security settings from --command-config";
+                    + "); its nodes may be starting, wait for stalled disks, have too many connections, or require security settings from --command-config";
             case AuthenticationException _ ->
                 "The cluster at " + servers + " failed to authenticate the client (" + reason
                         + "); pass the credentials with --command-config FILE";

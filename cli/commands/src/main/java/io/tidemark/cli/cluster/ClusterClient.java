@@ -90,13 +90,15 @@ public final class ClusterClient implements AutoCloseable {
         if (purpose == ClientPurpose.CHANGE)
             forAdmin.putAll(ClientTimeouts.forChange(forAdmin, settings));
         try {
-            if (purpose != ClientPurpose.GENERAL && servers.contains(","))
-                responsive(servers, settings).ifPresent(each -> forAdmin.replace(
-                        CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
-                        Utils.formatAddress(each.host(), each.port())));
+            Optional<Node> first = purpose != ClientPurpose.GENERAL && servers.contains(",")
+                    ? responsive(servers, settings) : Optional.empty();
+            first.ifPresent(each -> forAdmin.replace(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
+                    Utils.formatAddress(each.host(), each.port())));
             RequestedRight requested = new RequestedRight();
-            return new ClusterClient(settings, servers, new SocketTransport(),
-                    new NotingAdmin(forAdmin, requested), requested);
+            Admin admin = new NotingAdmin(forAdmin, requested);
+            if (forAdmin.containsKey(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG))
+                first.ifPresent(each -> ResponsiveServer.connect(admin, each));
+            return new ClusterClient(settings, servers, new SocketTransport(), admin, requested);
         } catch (KafkaException e) {
             throw ClientErrors.toCommandException(servers, settings, e);
         }

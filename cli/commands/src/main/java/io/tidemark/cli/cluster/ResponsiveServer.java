@@ -8,6 +8,8 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.common.Node;
 
 /**
@@ -18,10 +20,13 @@ final class ResponsiveServer {
     /** Further servers are not asked. */
     static final int MAX_SERVERS = 8;
 
+    /** After this time the admin client is left to choose a broker itself. */
+    private static final int CONNECT_TIMEOUT_MS = 3_000;
+
     private ResponsiveServer() {}
 
     /**
-     * Asks the servers at once, and returns the first that is ready, or else any that has responded.
+     * Asks the servers at once, and returns the first that is ready, with its broker's id, or else any that has responded.
      *
      * @param ask blocks for a limited time
      */
@@ -39,14 +44,27 @@ final class ResponsiveServer {
                 Node server = pending.remove(result);
                 if (result.state() == Future.State.SUCCESS
                         && result.resultNow() instanceof NodeStatusResult.Answered answered) {
-                    chosen = server;
                     if (answered.status().getReady())
-                        break;
+                        return Optional
+                                .of(new Node(answered.status().getNodeId(), server.host(), server.port()));
+                    chosen = server;
                 }
             }
             return Optional.ofNullable(chosen);
         } finally {
             pool.close(0);
         }
+    }
+
+    /**
+     * Makes an admin client connect to a chosen broker before any other. It prefers open connections, but would leave
+     * that to its bootstrap server for one to any broker of the metadata.
+     */
+    static void connect(Admin admin, Node broker) {
+        if (broker.id() >= 0)
+            admin.describeFeatures(
+                    new DescribeFeaturesOptions().nodeId(broker.id()).timeoutMs(CONNECT_TIMEOUT_MS))
+                    .featureMetadata().toCompletionStage().toCompletableFuture().exceptionally(_ -> null)
+                    .join();
     }
 }

@@ -49,7 +49,7 @@ public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinc
         if (condition == BrokerCondition.NOT_READY)
             return Wording.sentence(clause()) + "." + (detail.isEmpty() ? "" : " " + detail);
         Long lastingMs = sinceMs;
-        if (lastingMs == null)
+        if (lastingMs == null || silence == SilenceCause.STALLED_DISK)
             return Wording.sentence(clause()) + ".";
         String duration = Wording.duration(lastingMs);
         return switch (condition) {

@@ -62,6 +62,7 @@ public final class ClusterDiagnosis {
         if (cluster.isMetadataOld())
             findings.addAll(QuorumFindings.of(cluster, brokers));
         findings.addAll(partitionFindings(partitions));
+        findings.addAll(LatencyFindings.ofPartitions(cluster, brokers));
         findings.addAll(DiskFindings.ofPartitions(cluster));
         findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));

@@ -3,7 +3,10 @@ package io.tidemark.cli.health;
 import io.tidemark.cli.health.ObservedQuorum.Led;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.status.SlowDisk;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Judges disks that hang or are slow, of brokers and of controllers. */
 final class LatencyFindings {
@@ -15,6 +18,14 @@ final class LatencyFindings {
         return cluster.slowDisks().stream()
                 .map(each -> (each.getStalled() ? stalled(each, hasMajority) : slow(each))
                         .about(each.getMetadataLog() ? List.of() : List.of(each.getNodeId())))
+                .toList();
+    }
+
+    /** Only those about the brokers with replicas of the partitions that were read. */
+    static List<HealthFinding> ofPartitions(ObservedCluster cluster, BrokerStates brokers) {
+        Set<Integer> replicas = cluster.partitions().stream().flatMap(each -> each.replicas().stream())
+                .collect(Collectors.toSet());
+        return of(cluster, brokers).stream().filter(each -> !Collections.disjoint(each.brokers(), replicas))
                 .toList();
     }
 

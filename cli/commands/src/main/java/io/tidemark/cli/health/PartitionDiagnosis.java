@@ -74,7 +74,8 @@ final class PartitionDiagnosis {
         int inSync = partition.isr().size();
         if (!partition.hasLeader())
             return PartitionCondition.NO_LEADER;
-        if (brokers.isDown(partition.leader()))
+        if (brokers.isDown(partition.leader())
+                || brokers.get(partition.leader()).silence() == BrokerState.SilenceCause.STALLED_DISK)
             return PartitionCondition.LEADER_DOWN;
         if (required != null && inSync < required)
             return PartitionCondition.BELOW_MIN_ISR;

@@ -173,13 +173,19 @@ final class PartitionFindings {
             return "Start the missing controllers first; see 'tidemark explain cluster'.";
         List<String> remedies = new ArrayList<>();
         if (first.condition() == PartitionCondition.LEADER_DOWN)
-            remedies.add("Another replica takes over within about two seconds if one is in sync.");
+            remedies.add(remedyForLeader(brokers.get(first.partition().leader())));
         Stream.concat(first.lastInSync().stream(), first.outOfSync().stream())
                 .filter(each -> !waitsForLeader(each, first))
                 .map(PartitionFindings::remedy).forEach(remedies::add);
         if (first.condition() == PartitionCondition.NO_LEADER)
             remedies.add(uncleanElection(alike));
         return remedies.stream().filter(each -> !each.isEmpty()).distinct().collect(Collectors.joining(" "));
+    }
+
+    /** A stalled leader that is still in place has no replica that is doing better. */
+    private static String remedyForLeader(BrokerState leader) {
+        return leader.silence() == BrokerState.SilenceCause.STALLED_DISK ? leader.remedy()
+                : "Another replica takes over within about two seconds if one is in sync.";
     }
 
     static String remedy(ReplicaCause cause) {

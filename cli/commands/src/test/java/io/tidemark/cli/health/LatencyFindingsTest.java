@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.health.ObservedQuorum.Led;
 import io.tidemark.common.status.SlowDisk;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LatencyFindingsTest {
@@ -39,6 +40,36 @@ class LatencyFindingsTest {
 
         assertThat(cluster.dead(3, 3_000).findings()).extracting(HealthFinding::code)
                 .containsExactly("diskStalled", "brokerDown");
+    }
+
+    @Test
+    void aTopicIsNotHealthyWhileTheDiskOfAReplicaIsStalled() {
+        report(1, 2).setStalled(true);
+        cluster.topic("orders", 1, 1, 1, 2, 3);
+
+        assertThat(ClusterDiagnosis.of(cluster.build()).partitionFindings()).extracting(HealthFinding::code)
+                .containsExactly("diskStalled");
+        assertThat(ClusterDiagnosis.of(cluster.build().with(List.of())).partitionFindings()).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatWaitsForItsDiskIsAnOutageAlthoughItIsNotFenced() {
+        report(1, 3).setStalled(true);
+        cluster.topic("orders", 1, 3, 1, 2, 3).silent(3);
+
+        assertThat(ClusterDiagnosis.of(cluster.build()).outages()).extracting(HealthFinding::text)
+                .singleElement()
+                .asString().contains("orders-0", "waits for its disk", "Check the volumes of broker 3")
+                .doesNotContain("two seconds");
+        assertThat(cluster.findings()).extracting(HealthFinding::severity).contains(Severity.OUTAGE);
+    }
+
+    @Test
+    void aFencedBrokerWithAStalledDiskIsSaidToWaitForIt() {
+        BrokerState fenced = new BrokerState(3, BrokerCondition.DOWN, 4_000L, "it closed the connection",
+                BrokerState.SilenceCause.STALLED_DISK);
+
+        assertThat(fenced.problem()).isEqualTo("Broker 3 does not answer while it waits for its disk.");
     }
 
     @Test

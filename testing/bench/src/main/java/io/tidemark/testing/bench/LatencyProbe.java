@@ -22,17 +22,18 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a record every millisecond with acks=all and no linger, and consumes them at the same time. Measures the time
- * until each record is acknowledged and until it is read.
+ * Sends records at a steady rate, by default one every millisecond, with acks=all and no linger, and consumes them at the
+ * same time. Measures the time until each record is acknowledged and until it is read.
  */
 public final class LatencyProbe {
     private static final int RECORD_BYTES = 100;
     private static final int PATIENCE_S = 30;
+    private static final Duration USUAL_INTERVAL = Duration.ofMillis(1);
 
     /** Percentiles, in milliseconds. */
     public record Latencies(double ackP50Ms, double ackP99Ms, double endToEndP50Ms, double endToEndP99Ms) {}
 
-    /** How long each record took, by the order in which they were sent: one in each millisecond. */
+    /** How long each record took, by the order in which they were sent. */
     public static final class Trace {
         private final long[] ackNanos;
         private final long[] endToEndNanos;
@@ -49,15 +50,22 @@ public final class LatencyProbe {
         public long[] endToEndNanos() {
             return endToEndNanos;
         }
+
+        private Latencies latencies() {
+            return new Latencies(Figures.percentileMs(ackNanos, 50), Figures.percentileMs(ackNanos, 99),
+                    Figures.percentileMs(endToEndNanos, 50), Figures.percentileMs(endToEndNanos, 99));
+        }
     }
 
+    private final Duration interval;
     private final IntConsumer beforeEach;
     private final long[] ackNanos;
     private final long[] endToEndNanos;
     private final AtomicInteger acked = new AtomicInteger();
     private volatile @Nullable Exception failure;
 
-    private LatencyProbe(int records, IntConsumer beforeEach) {
+    private LatencyProbe(int records, Duration interval, IntConsumer beforeEach) {
+        this.interval = interval;
         this.beforeEach = beforeEach;
         ackNanos = new long[records];
         endToEndNanos = new long[records];
@@ -71,30 +79,33 @@ public final class LatencyProbe {
     /** The same, with what clients need to connect beside the address. */
     public static Latencies measure(String bootstrapServers, String topic, int records,
             Map<String, Object> clientSettings) throws Exception {
-        LatencyProbe probe = run(bootstrapServers, topic, records, clientSettings, _ -> {});
-        return new Latencies(Figures.percentileMs(probe.ackNanos, 50),
-                Figures.percentileMs(probe.ackNanos, 99),
-                Figures.percentileMs(probe.endToEndNanos, 50), Figures.percentileMs(probe.endToEndNanos, 99));
+        return new LatencyProbe(records, USUAL_INTERVAL, _ -> {}).run(bootstrapServers, topic, clientSettings)
+                .latencies();
+    }
+
+    /** The same, with another time between two records. */
+    public static Latencies measure(String bootstrapServers, String topic, int records, Duration interval)
+            throws Exception {
+        return new LatencyProbe(records, interval, _ -> {}).run(bootstrapServers, topic, Map.of())
+                .latencies();
     }
 
     /**
-     * The same, and returns the time of each record.
+     * Sends one record per millisecond, and returns the time of each.
      *
      * @param beforeEach called with the number of each record before it is sent; must take no time
      */
     public static Trace trace(String bootstrapServers, String topic, int records, IntConsumer beforeEach)
             throws Exception {
-        LatencyProbe probe = run(bootstrapServers, topic, records, Map.of(), beforeEach);
-        return new Trace(probe.ackNanos, probe.endToEndNanos);
+        return new LatencyProbe(records, USUAL_INTERVAL, beforeEach).run(bootstrapServers, topic, Map.of());
     }
 
-    private static LatencyProbe run(String bootstrapServers, String topic, int records,
-            Map<String, Object> clientSettings, IntConsumer beforeEach) throws Exception {
-        LatencyProbe probe = new LatencyProbe(records, beforeEach);
+    private Trace run(String bootstrapServers, String topic, Map<String, Object> clientSettings)
+            throws Exception {
         Map<String, Object> settings = new HashMap<>(clientSettings);
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
-        probe.run(settings, topic);
-        return probe;
+        run(settings, topic);
+        return new Trace(ackNanos, endToEndNanos);
     }
 
     private void run(Map<String, Object> settings, String topic) throws Exception {
@@ -115,7 +126,7 @@ public final class LatencyProbe {
             var sending = clock.scheduleAtFixedRate(() -> {
                 if (next.get() < ackNanos.length)
                     send(producer, topic, all.size(), next.getAndIncrement());
-            }, 0, 1, TimeUnit.MILLISECONDS);
+            }, 0, interval.toNanos(), TimeUnit.NANOSECONDS);
             readAll(consumer);
             sending.cancel(false);
         }
@@ -135,7 +146,7 @@ public final class LatencyProbe {
     }
 
     private void readAll(KafkaConsumer<byte[], byte[]> consumer) throws Exception {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ackNanos.length)
+        long end = System.nanoTime() + interval.toNanos() * ackNanos.length
                 + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         for (int read = 0; read < endToEndNanos.length || acked.get() < ackNanos.length;) {
             for (ConsumerRecord<byte[], byte[]> each : consumer.poll(Duration.ofMillis(100))) {

@@ -12,18 +12,19 @@ import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Measures the nodes' CPU time for each record, and the latency, while Kafka's producer sends 1,000 single records a
- * second and Kafka's consumer reads them: in the first minute after a start, and warm. The client's JVM is warm.
+ * Measures the nodes' CPU time for each record, and the latency, while Kafka's producer sends single records at a
+ * steady rate and Kafka's consumer reads them: in the first minute after a start, and warm. The client's JVM is warm.
  */
 public final class SingleRecordsPart implements Part {
     private static final int FIRST_S = Integer.getInteger("first.seconds", 60);
     private static final int TURN_S = Integer.getInteger("seconds", 5);
     private static final int WARM_UP_S = Integer.getInteger("warm.seconds", 10);
-    private static final int RECORDS_PER_S = 1_000;
+    private static final int RECORDS_PER_S = Integer.getInteger("records.per.s", 1_000);
     private static final int RECORD_BYTES = 100;
     private static final int PARTITIONS = 6;
     private static final String TOPIC = "single";
@@ -56,7 +57,8 @@ public final class SingleRecordsPart implements Part {
     private static Turn turn(ServerCluster cluster, int seconds) throws Exception {
         int records = seconds * RECORDS_PER_S;
         double before = ProcessCost.of(cluster).cpuS();
-        LatencyProbe.Latencies latencies = LatencyProbe.measure(cluster.bootstrapServers(), TOPIC, records);
+        LatencyProbe.Latencies latencies = LatencyProbe.measure(cluster.bootstrapServers(), TOPIC, records,
+                Duration.ofSeconds(1).dividedBy(RECORDS_PER_S));
         return new Turn((ProcessCost.of(cluster).cpuS() - before) * 1e6 / records, latencies);
     }
 

@@ -48,6 +48,7 @@ public final class OwnStatus {
                 .setControllerSilentMs(readiness.controllerSilentMs())
                 .setControllerEpoch(image.epoch())
                 .setMetadataOffset(image.endOffset())
+                .setHasControllerRole(config.roles().contains(NodeConfig.Role.CONTROLLER))
                 .addAllVoterIds(image.quorum().voters().keySet());
     }
 

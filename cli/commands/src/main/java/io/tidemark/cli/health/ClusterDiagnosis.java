@@ -49,6 +49,7 @@ public final class ClusterDiagnosis {
         findings.addAll(DamageFindings.of(cluster));
         findings.addAll(
                 partitionFindings(partitions.stream().filter(each -> !isExplainedByBroker(each)).toList()));
+        findings.addAll(QuorumFindings.withoutVotes(cluster));
         findings.addAll(AgreementFindings.of(cluster));
         findings.addAll(BackpressureFindings.of(cluster));
         findings.addAll(withoutReserve());

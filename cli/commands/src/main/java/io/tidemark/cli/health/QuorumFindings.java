@@ -76,6 +76,23 @@ final class QuorumFindings {
                 "Start " + Wording.named("controller", ids) + " again, or check its network."));
     }
 
+    /** Reports the brokers that are also controllers, but no voters: the last step of adding one is easy to forget. */
+    static List<HealthFinding> withoutVotes(ObservedCluster cluster) {
+        if (!(cluster.quorum() instanceof Led led))
+            return List.of();
+        List<Integer> ids = cluster.nodes().stream().filter(each -> each.reported().getHasControllerRole())
+                .map(ObservedNode::id).filter(id -> led.voters().stream().noneMatch(voter -> voter.id() == id))
+                .toList();
+        if (ids.isEmpty())
+            return List.of();
+        return List.of(new HealthFinding("controllerWithoutVote", Severity.NOTICE, Subject.CLUSTER, null,
+                Wording.sentence(Wording.named("controller", ids)) + (ids.size() == 1 ? " has" : " have") + " no vote.",
+                "Only " + Wording.named("voter", led.voters().stream().map(Member::id).toList())
+                        + " can keep the quorum running.",
+                "Run 'tidemark quorum add --config FILE' with each node's file, or remove 'controller' from its "
+                        + "process.roles."));
+    }
+
     /** How many more voters may fail; negative if too few can commit. */
     static int spare(ObservedCluster cluster, Led led, BrokerStates brokers) {
         return (int) led.inContact().stream().map(Member::id)

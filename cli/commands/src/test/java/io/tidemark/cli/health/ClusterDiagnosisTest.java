@@ -30,6 +30,20 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void aControllerWithoutAVoteIsANotice() {
+        ClusterFixture cluster = new ClusterFixture()
+                .quorum(new Led(1, List.of(ClusterFixture.voter(1, 0), ClusterFixture.voter(2, 0)), List.of()));
+        cluster.status(2).setHasControllerRole(true);
+        assertThat(cluster.findings()).isEmpty();
+
+        cluster.status(3).setHasControllerRole(true);
+        HealthFinding finding = only(cluster.findings());
+        assertThat(finding.severity()).isEqualTo(Severity.NOTICE);
+        assertThat(finding.text()).startsWith("Controller 3 has no vote. Only voters 1 and 2 can")
+                .contains("tidemark quorum add");
+    }
+
+    @Test
     void allThatADeadBrokerBreaksIsOneFinding() {
         HealthFinding finding = only(new ClusterFixture().topic("orders", 3_000, 1, 1, 3).dead(2, 40_000)
                 .quorum(new Led(1, List.of(ClusterFixture.voter(1, 0), ClusterFixture.voter(2, 40_000),

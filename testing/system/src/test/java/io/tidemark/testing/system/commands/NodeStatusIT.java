@@ -70,6 +70,7 @@ class NodeStatusIT {
                 assertThat(last.getNotReadyBecause(0))
                         .startsWith("No active controller has responded");
                 assertThat(last.getControllerSilentMs()).isPositive();
+                assertThat(last.getHasControllerRole()).isTrue();
                 assertThat(last.getTroubledPartitionsList()).hasSize(6)
                         .allSatisfy(partition -> lacks(partition, 1, 2))
                         .anyMatch(TroubledPartition::getLeaderless);

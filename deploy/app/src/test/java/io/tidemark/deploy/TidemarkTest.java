@@ -119,6 +119,12 @@ class TidemarkTest {
     }
 
     @Test
+    void aResetWithTheOptionsOfKafkasToolNamesOurs() {
+        assertThat(run("groups", "reset", "billing", "--topic", "orders", "--to-datetime", "2026-01-31")).isEqualTo(2);
+        assertThat(err.toString()).hasLineCount(1).contains("use --to TIME");
+    }
+
+    @Test
     void aFailureIsOneSentenceAndExitCodeOne() {
         assertThat(runFailing("the disk is\n  full.", false)).isEqualTo(1);
         assertThat(err.toString()).isEqualToIgnoringNewLines("failing: the disk is full.");

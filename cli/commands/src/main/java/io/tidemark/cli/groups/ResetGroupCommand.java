@@ -1,6 +1,7 @@
 package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "  tidemark groups reset billing --topic orders --to 2h --dry-run",
             "  tidemark groups reset billing --all-topics --shift -100",
             "  tidemark groups reset billing --file billing.jsonl"})
-final class ResetGroupCommand extends ConnectingCommand {
+final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private GroupPartitionOptions partitionOptions;
 
@@ -56,6 +57,14 @@ final class ResetGroupCommand extends ConnectingCommand {
 
     @Option(names = "--json", description = "One JSON object per line for each partition.")
     private boolean json;
+
+    @Override
+    public Map<String, String> optionHints() {
+        return Map.of("--to-datetime", "use --to TIME", "--to-earliest", "use --to earliest", "--to-latest",
+                "use --to latest", "--to-offset", "use --to OFFSET", "--by-duration", "use --to 2h", "--shift-by",
+                "use --shift", "--from-file", "use --file", "--execute",
+                "the command acts without it; --dry-run shows the changes first");
+    }
 
     @Override
     public Integer call() throws CommandException {

@@ -5,8 +5,11 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.common.port.MemoryBudget;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.common.text.TextEncoding;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 /**
  * Collects the body of a connection's request, and counts first that and then the reply in the listener's budget. Only
@@ -40,11 +43,18 @@ final class BodyBuffer {
         length = end;
     }
 
-    /** Returns the request's body, which stays counted until the reply replaces it. */
-    String takeText() throws HttpRefusal {
-        if (!ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes, 0, length), StandardCharsets.UTF_8))
-            throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "The request body is not valid UTF-8.");
-        String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
+    /**
+     * Returns the request's body, which stays counted until the reply replaces it.
+     *
+     * @param declared applies only if the body is neither UTF-8 nor UTF-16, since some clients mislabel those
+     */
+    String takeText(Charset declared) throws HttpRefusal {
+        Charset charset = Stream.of(TextEncoding.charsetOf(ByteBuffer.wrap(bytes, 0, length)), declared)
+                .filter(each -> ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes, 0, length), each))
+                .findFirst()
+                .orElseThrow(() -> new HttpRefusal(HttpResponseStatus.BAD_REQUEST,
+                        "The request body is not valid UTF-8. Convert it, or name its charset in the Content-Type."));
+        String text = TextEncoding.stripMark(new String(bytes, 0, length, charset));
         bytes = EMPTY;
         length = 0;
         return text;

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param path the decoded segments, without empty ones
  * @param query the values of each parameter
  * @param headers by their names in lower case, without Authorization; the values of a repeated one are joined by commas
- * @param body decoded as UTF-8
+ * @param body decoded, without a byte-order mark
  */
 public record HttpCall(HttpCaller caller, String method, List<String> path, Map<String, List<String>> query,
         Map<String, String> headers, String body) {}

@@ -17,6 +17,8 @@ import io.tidemark.broker.access.Authorization;
 import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.port.Shard;
 import java.net.InetAddress;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +61,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Whether the current request has arrived to its end. */
     private boolean isReceived;
     private long receivedBytes;
+    private Charset declaredCharset = StandardCharsets.UTF_8;
     /** Present if the current request is for a page. */
     private Optional<BrowserApplication> pages = Optional.empty();
 
@@ -107,6 +110,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         isHeadRequest = request.method().equals(HttpMethod.HEAD);
         keepsAlive = HttpUtil.isKeepAlive(request);
         requireDecoded(request);
+        declaredCharset = HttpUtil.getCharset(request, StandardCharsets.UTF_8);
         RequestHead head = RequestHead.of(request);
         pages = shared.pages().filter(each -> each.serves(head));
         shared.browsers().check(head.headers());
@@ -158,7 +162,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         body.append(content.content());
         isReceived = content instanceof LastHttpContent;
         if (isReceived && state instanceof State.Receiving(AdmittedRequest admitted))
-            call(admitted, body.takeText());
+            call(admitted, body.takeText(declaredCharset));
     }
 
     private void call(AdmittedRequest request, String text) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.tidemark.broker.http.RawHttpClient.Response;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +107,19 @@ class HttpListenerTest {
         assertThat(client.send("PUT /body HTTP/1.1\nExpect: 100-continue\nContent-Length: 2\n\n").readHead())
                 .startsWith("HTTP/1.1 100");
         assertThat(client.send("ab").read().body()).isEqualTo("ab");
+    }
+
+    @Test
+    void aBodyMayHaveAByteOrderMarkOrADeclaredCharset() throws Exception {
+        RawHttpClient client = node.connect();
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE,
+                StandardCharsets.UTF_16BE)) {
+            String bytes = new String("\uFEFFé".getBytes(charset), StandardCharsets.ISO_8859_1);
+            assertThat(client.send(post("/body", bytes)).read().body()).isEqualTo("é");
+        }
+        String declared = "POST /body HTTP/1.1\nContent-Type: text/plain; charset=windows-1252\nContent-Length: 2\n\n";
+        assertThat(client.send(declared + "éa").read().body()).isEqualTo("éa");
+        assertThat(client.send(declared + "Ã©").read().body()).isEqualTo("é");
     }
 
     @Test

@@ -37,15 +37,20 @@ public enum TextEncoding {
 
     /** Decodes a whole text, without its byte-order mark; invalid bytes become {@link #MALFORMED}. */
     public static String decode(ByteBuffer text) {
+        return stripMark(charsetOf(text).decode(text.duplicate()).toString());
+    }
+
+    /** Returns a decoded text without its byte-order mark. */
+    public static String stripMark(String text) {
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /** Returns the character set in which {@link #decode} reads a text. */
+    public static Charset charsetOf(ByteBuffer text) {
         byte[] head = new byte[Math.min(MAX_MARK_BYTES, text.remaining())];
         text.duplicate().get(head);
-        for (TextEncoding encoding : values()) {
-            if (startsWith(head, encoding.mark()))
-                return encoding.charset
-                        .decode(text.duplicate().position(text.position() + encoding.mark().length))
-                        .toString();
-        }
-        return withoutMark(head).charset.decode(text.duplicate()).toString();
+        return Arrays.stream(values()).filter(each -> startsWith(head, each.mark())).findFirst()
+                .orElseGet(() -> withoutMark(head)).charset;
     }
 
     /** Detects UTF-16 by a zero byte in the first character, which is nearly always ASCII; UTF-8 has none there. */

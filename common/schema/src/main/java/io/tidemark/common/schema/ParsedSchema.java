@@ -19,6 +19,20 @@ public interface ParsedSchema {
     /** Returns a text that is also the same for schemas that differ only in an order or a spelling without meaning. */
     String normalizedText();
 
+    /**
+     * Returns a text that is equal for the spellings of a schema that a lookup treats as one. It is never stored, so
+     * unlike the other texts it may change between releases.
+     *
+     * @param isNormalized whether to ignore also what this or another registry changes when it normalizes
+     */
+    String identity(boolean isNormalized);
+
+    /**
+     * Returns the defects that some clients fail on, as sentences for the author. Parsing accepts them, because
+     * registries hold such schemas. A defect has the same sentence in each version that has it.
+     */
+    List<String> defects();
+
     /** Returns the text in a format of the registry's API, such as {@code serialized}; empty if it has no such format. */
     Optional<String> formatted(String format);
 

@@ -2,6 +2,7 @@ package io.tidemark.common.schema;
 
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The text of a schema, with all that it refers to.
@@ -19,5 +20,12 @@ public record SchemaSource(SchemaType type, String text, SequencedMap<String, St
     /** Returns the length of its text and of those of its references. */
     public long totalChars() {
         return text.length() + dependencies.values().stream().mapToLong(String::length).sum();
+    }
+
+    /** Returns it with a change applied to its text and to those of its references. */
+    public SchemaSource mapTexts(UnaryOperator<String> change) {
+        SequencedMap<String, String> changed = new LinkedHashMap<>();
+        dependencies.forEach((name, each) -> changed.put(name, change.apply(each)));
+        return new SchemaSource(type, change.apply(text), changed);
     }
 }

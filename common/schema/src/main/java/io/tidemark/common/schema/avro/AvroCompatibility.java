@@ -17,6 +17,7 @@ final class AvroCompatibility {
 
     private final PairComparison<Schema> pairs = new PairComparison<>(UnaryOperator.identity(),
             this::compare);
+    private final AvroDefaults defaults = new AvroDefaults(pairs.budget());
 
     static List<Incompatibility> check(Schema reader, Schema writer) {
         return new AvroCompatibility().pairs.run(reader, writer);
@@ -81,9 +82,11 @@ final class AvroCompatibility {
                     "the reader's aliases match several fields of the writer");
         else if (written.size() == 1)
             pairs.check(field.name(), field.schema(), writer.getField(written.getFirst()).schema());
-        else if (!field.hasDefaultValue())
+        else if (!defaults.isUsable(field))
             pairs.report("READER_FIELD_MISSING_DEFAULT_VALUE", field.name(),
-                    "the writer lacks it, and the reader has no default value for it");
+                    field.hasDefaultValue()
+                            ? "the writer lacks it, and the reader's default is not a value of its type"
+                            : "the writer lacks it, and the reader has no default value for it");
     }
 
     private void compareSymbols(Schema reader, Schema writer) {

@@ -31,10 +31,10 @@ final class AvroNames extends ParseContext {
         return found;
     }
 
-    /** Checks all names, and returns the schema of a source with its forward references resolved. */
+    /** Checks that all names are defined, and returns the schema of a source with its forward references resolved. */
     @SuppressWarnings("deprecation") // Only this flag of the thread lets the resolution copy invalid defaults.
     Schema link(Schema schema, SchemaSource source) {
-        typesByName().values().forEach(AvroNames::checkNames);
+        typesByName().values().forEach(AvroNames::requireName);
         if (usedEarly.isEmpty())
             return schema;
         usedEarly.forEach(this::checkDefined);
@@ -60,17 +60,8 @@ final class AvroNames extends ParseContext {
                     + "': define it in the schema, or list it among the references");
     }
 
-    private static void checkNames(Schema named) {
-        checkName(named.getName());
-        if (named.getType() == Schema.Type.RECORD)
-            named.getFields().forEach(field -> checkName(field.name()));
-        if (named.getType() == Schema.Type.ENUM)
-            named.getEnumSymbols().forEach(AvroNames::checkName);
-    }
-
-    private static void checkName(@Nullable String name) {
-        if (!NameValidator.UTF_VALIDATOR.validate(name).isOK())
-            throw new InvalidSchemaException("Invalid Avro name '" + JsonTrees.excerpt(String.valueOf(name))
-                    + "': use letters, digits and underscores, and do not begin with a digit");
+    private static void requireName(Schema named) {
+        if (named.getName() == null || named.getName().isEmpty())
+            throw new InvalidSchemaException("The name of an Avro type must not be empty, or end with a dot");
     }
 }

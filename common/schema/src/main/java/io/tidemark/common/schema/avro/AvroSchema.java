@@ -13,6 +13,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -23,17 +25,21 @@ public final class AvroSchema implements ParsedSchema {
     private final Schema schema;
     private final String canonicalText;
     private final SequencedMap<String, String> dependencies;
+    private final Set<String> referencedNames;
 
-    private AvroSchema(Schema schema, String canonicalText, SequencedMap<String, String> dependencies) {
+    private AvroSchema(Schema schema, String canonicalText, SequencedMap<String, String> dependencies,
+            Set<String> referencedNames) {
+        this.referencedNames = referencedNames;
         this.schema = schema;
         this.canonicalText = canonicalText;
         this.dependencies = dependencies;
     }
 
-    /** Parses a source. Like other registries, it accepts invalid defaults and any namespace. */
+    /** Parses a source. Like other registries, it accepts invalid defaults and names, and any namespace. */
     @SuppressWarnings("deprecation") // No other method prints referenced types by their names.
-    public static AvroSchema parse(SchemaSource source) {
-        AvroTexts.check(source);
+    public static AvroSchema parse(SchemaSource given) {
+        AvroTexts.check(given);
+        SchemaSource source = given.mapTexts(AvroTexts::withBareNames);
         AvroNames names = new AvroNames();
         Schema.Parser parser = new Schema.Parser(names).setValidateDefaults(false);
         // parse() would take quadratic time to resolve forward references, even if there are none.
@@ -44,7 +50,8 @@ public final class AvroSchema implements ParsedSchema {
         // Printing moves each definition to its first use, which may be deeper.
         if (!canonicalText.equals(source.text()))
             AvroTexts.check(new SchemaSource(SchemaType.AVRO, canonicalText, source.dependencies()));
-        return new AvroSchema(schema, canonicalText, source.dependencies());
+        return new AvroSchema(schema, canonicalText, source.dependencies(),
+                referenced.stream().map(Schema::getFullName).collect(Collectors.toSet()));
     }
 
     @Override
@@ -56,6 +63,18 @@ public final class AvroSchema implements ParsedSchema {
     public String normalizedText() {
         return parse(new SchemaSource(SchemaType.AVRO, AvroTexts.sorted(canonicalText),
                 dependencies)).canonicalText;
+    }
+
+    @Override
+    public String identity(boolean isNormalized) {
+        return new AvroIdentity(isNormalized).of(schema);
+    }
+
+    @Override
+    public List<String> defects() {
+        return AvroDefects.of(
+                AvroTypes.named(schema).stream().filter(type -> !referencedNames.contains(type.getFullName()))
+                        .toList());
     }
 
     @Override
@@ -106,7 +125,7 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public byte[] fromJson(String json, @Nullable String message, int maxChars) {
         SchemaLimits.requireAtMost(json.length(), maxChars);
-        JsonNode value = JsonTrees.readValue(json);
+        JsonNode value = JsonTrees.readValueWithNonFinite(json);
         try {
             return isBareBytes() ? AvroBinaries.fromJson(schema, value)
                     : AvroFromJson.encode(schema, value, maxChars);

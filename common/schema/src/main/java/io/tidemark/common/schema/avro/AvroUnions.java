@@ -1,6 +1,7 @@
 package io.tidemark.common.schema.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,8 +32,17 @@ final class AvroUnions {
     /** Returns the branches that a plain value may belong to, judged by its outermost level. */
     static List<BranchValue> plain(Schema union, JsonNode value) {
         boolean skipsFloat = value.isNumber() && union.getIndexNamed("double") != null;
-        return branches(union, value,
+        List<BranchValue> branches = branches(union, value,
                 branch -> hasShape(branch, value) && !(skipsFloat && branch.getType() == Schema.Type.FLOAT));
+        // A number such as 3.0 is an integer only if no other branch takes it.
+        return !value.isFloatingPointNumber() ? branches
+                : branches.stream()
+                        .sorted(Comparator.comparing(each -> isInteger(union.getTypes().get(each.index()))))
+                        .toList();
+    }
+
+    private static boolean isInteger(Schema type) {
+        return type.getType() == Schema.Type.INT || type.getType() == Schema.Type.LONG;
     }
 
     /** Returns whether a plain value is encoded as the given branch again. */
@@ -49,7 +59,7 @@ final class AvroUnions {
             case NULL -> value.isNull();
             case BOOLEAN -> value.isBoolean();
             case INT, LONG ->
-                value.isIntegralNumber() || (value.isTextual() && type.getLogicalType() != null);
+                value.canConvertToExactIntegral() || (value.isTextual() && type.getLogicalType() != null);
             case FLOAT, DOUBLE -> value.isNumber() || NON_FINITE.contains(value.asText());
             case STRING -> value.isTextual();
             case ENUM -> value.isTextual() && type.hasEnumSymbol(value.asText());

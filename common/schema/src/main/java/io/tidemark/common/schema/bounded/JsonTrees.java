@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
@@ -72,8 +73,18 @@ public final class JsonTrees {
 
     /** Returns the tree of a value without duplicate keys, or throws {@link InvalidPayloadException}. */
     public static JsonNode readValue(String text) {
+        return readValueWith(text, JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+    }
+
+    /** As {@link #readValue}, but accepts {@code NaN} and {@code Infinity} without quotes, as Python writes them. */
+    public static JsonNode readValueWithNonFinite(String text) {
+        return readValueWith(text, JsonParser.Feature.STRICT_DUPLICATE_DETECTION,
+                JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS.mappedFeature());
+    }
+
+    private static JsonNode readValueWith(String text, JsonParser.Feature... features) {
         try {
-            return read(text, JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+            return read(text, features);
         } catch (IOException | NumberFormatException e) {
             throw new InvalidPayloadException("Cannot read the value as JSON: " + describe(e), e);
         }
@@ -116,7 +127,7 @@ public final class JsonTrees {
         return at == null ? cause : cause + " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
     }
 
-    /** Reads fractions as decimals, except for the negative zero, which only a double can hold. */
+    /** Reads fractions as decimals, except for the values that only a double can hold. */
     private static final class ExactNumberParser extends JsonParserDelegate {
 
         ExactNumberParser(JsonParser parser) {
@@ -125,7 +136,7 @@ public final class JsonTrees {
 
         @Override
         public NumberTypeFP getNumberTypeFP() throws IOException {
-            if (getText().equals("-0.0"))
+            if (isNaN() || getText().equals("-0.0"))
                 return NumberTypeFP.DOUBLE64;
             if (Math.abs((long) getDecimalValue().scale()) > MAX_DIGITS)
                 throw new JsonParseException(this, "the exponent of a number exceeds " + MAX_DIGITS);

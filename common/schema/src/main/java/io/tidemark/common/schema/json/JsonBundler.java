@@ -9,6 +9,7 @@ import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.bounded.StepBudget;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -58,7 +59,9 @@ final class JsonBundler {
             definitions.set("d" + i, definition);
             targets.put(pointer, definition);
         }
-        return new JsonBundle(root, targets, patterns);
+        Set<JsonNode> parts = Collections.newSetFromMap(new IdentityHashMap<>());
+        parts.addAll(translations.values());
+        return new JsonBundle(root, targets, patterns, parts);
     }
 
     private JsonNode pointerTo(JsonNode target) {

@@ -1,6 +1,8 @@
 package io.tidemark.common.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import io.tidemark.common.schema.bounded.StepBudget;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -33,6 +35,16 @@ final class JsonEquality {
         };
         budget.spend(key.length());
         return key;
+    }
+
+    /** Gives each number in a tree its shortest notation. It changes the tree, and returns it. */
+    static JsonNode withShortestNumbers(JsonNode value) {
+        if (value instanceof ArrayNode items) {
+            for (int i = 0; i < items.size(); i++)
+                items.set(i, withShortestNumbers(items.get(i)));
+        }
+        value.properties().forEach(member -> member.setValue(withShortestNumbers(member.getValue())));
+        return value.isNumber() ? DecimalNode.valueOf(value.decimalValue().stripTrailingZeros()) : value;
     }
 
     private static String quoted(String text) {

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
  */
 record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, CompatibilityPolicy policy) {
 
+    private static final String UNLESS_LENIENT = "; the compatibilityPolicy LENIENT permits this";
+
     void compare(JsonNode reader, JsonNode writer) {
         Set<String> newlyRequired = names(reader.path("required"));
         newlyRequired.removeAll(names(writer.path("required")));
@@ -32,7 +34,7 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
             if (!read.has(name))
                 checkRemoved(name, property, reader);
         });
-        newlyRequired.stream().filter(name -> !schemas.hasDefault(read.path(name)))
+        newlyRequired.stream().filter(name -> !schemas.hasValidDefault(read.path(name), pairs.budget()))
                 .forEach(name -> reportRequired("REQUIRED_ATTRIBUTE_ADDED", name));
         compareUndeclared(reader, writer);
         comparePatterns(reader, writer);
@@ -42,7 +44,7 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
     private void checkAdded(String name, JsonNode property, boolean required, JsonNode writer) {
         List<JsonNode> written = undeclared(writer, name);
         boolean open = written.stream().allMatch(schemas::acceptsAll);
-        if (required && !schemas.hasDefault(property)) {
+        if (required && !schemas.hasValidDefault(property, pairs.budget())) {
             reportRequired(open
                     ? "REQUIRED_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL"
                     : "REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL", name);
@@ -56,7 +58,7 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
                     : "OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL";
             pairs.report(kind, name,
                     "only the reader declares it, and the writer's open object allows any value "
-                            + "for it; the compatibilityPolicy LENIENT permits this");
+                            + "for it" + UNLESS_LENIENT);
         }
     }
 
@@ -65,22 +67,27 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
             if (!schemas.acceptsNothing(schema))
                 pairs.checkAs("PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL", name, schema,
                         property);
-            else if (!schemas.acceptsNothing(property))
+            else if (policy == CompatibilityPolicy.STRICT && !schemas.acceptsNothing(property))
                 pairs.report("PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL", name,
-                        "the writer declares it, and the reader's closed object does not");
+                        "the writer declares it, and the reader's closed object does not" + UNLESS_LENIENT);
         }
     }
 
-    private void compareUndeclared(JsonNode reader, JsonNode writer) {
-        JsonNode read = additional(reader);
-        JsonNode written = additional(writer);
+    private void compareAdditional(JsonNode read, JsonNode written) {
+        if (policy == CompatibilityPolicy.LENIENT
+                && (schemas.acceptsNothing(read) || schemas.acceptsAll(written)))
+            return;
         if (schemas.acceptsNothing(read) && !schemas.acceptsNothing(written))
             pairs.report("ADDITIONAL_PROPERTIES_REMOVED", "",
-                    "the writer allows additional properties, and the reader does not");
+                    "the writer allows additional properties, and the reader does not" + UNLESS_LENIENT);
         else if (schemas.acceptsAll(written))
             pairs.checkAs("ADDITIONAL_PROPERTIES_NARROWED", "*", read, written);
         else
             pairs.check("*", read, written);
+    }
+
+    private void compareUndeclared(JsonNode reader, JsonNode writer) {
+        compareAdditional(additional(reader), additional(writer));
         if (writer.has("propertyNames")
                 && !pairs.reads(reader.path("propertyNames"), writer.path("propertyNames")))
             pairs.report("PROPERTY_NAMES_NARROWED", "",
@@ -93,10 +100,12 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
         JsonNode written = writer.path("patternProperties");
         pairs.budget().spend((long) read.size() + written.size());
         boolean hasNewPattern = read.propertyStream().anyMatch(pattern -> !written.has(pattern.getKey()));
+        boolean mayDropPattern = policy == CompatibilityPolicy.LENIENT
+                && schemas.acceptsNothing(additional(reader));
         written.forEachEntry((pattern, schema) -> {
             if (read.has(pattern))
                 pairs.check(pattern, read.get(pattern), schema);
-            else if (!hasNewPattern)
+            else if (!hasNewPattern && !mayDropPattern)
                 pairs.checkAs("ADDITIONAL_PROPERTIES_NARROWED", pattern, additional(reader), schema);
         });
     }
@@ -129,7 +138,8 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
     }
 
     private void reportRequired(String kind, String name) {
-        pairs.report(kind, name, "the reader requires it and has no default, but the writer may omit it");
+        pairs.report(kind, name,
+                "the reader requires it and has no valid default, but the writer may omit it");
     }
 
     private Set<String> names(JsonNode array) {

@@ -10,6 +10,7 @@ import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import io.tidemark.common.schema.bounded.JsonTrees;
+import io.tidemark.common.text.TextEncoding;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.List;
@@ -49,6 +50,17 @@ public final class JsonSchema implements ParsedSchema {
     }
 
     @Override
+    public String identity(boolean isNormalized) {
+        return JsonTrees.sortedText(JsonEquality.withShortestNumbers(JsonTrees.readSchema(canonicalText)));
+    }
+
+    /** An invalid default is no defect: the specification permits it, and generators write {@code null} for any type. */
+    @Override
+    public List<String> defects() {
+        return List.of();
+    }
+
+    @Override
     public Optional<String> formatted(String format) {
         return Optional.empty();
     }
@@ -83,6 +95,12 @@ public final class JsonSchema implements ParsedSchema {
         if (!UTF_8.newEncoder().canEncode(compact))
             throw new InvalidPayloadException("A string has half of a surrogate pair");
         return compact.getBytes(UTF_8);
+    }
+
+    /** As {@link #toJson}, but for any JSON. Serializers do not validate by default, and reading needs no schema. */
+    public static String toJsonUnvalidated(ByteBuffer payload, int maxChars) {
+        SchemaLimits.requireAtMost(payload.remaining(), maxChars);
+        return JsonTrees.readValueWithNonFinite(TextEncoding.stripMark(text(payload))).toString();
     }
 
     private JsonValidator validator() {

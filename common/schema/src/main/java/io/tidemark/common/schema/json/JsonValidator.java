@@ -54,6 +54,24 @@ final class JsonValidator {
         StepBudget budget = new StepBudget(steps, () -> new InvalidPayloadException("The validation exceeds "
                 + steps
                 + " steps, the limit for the value's size. Simplify the schema's patterns and combinations."));
+        List<Error> errors = firstError(value, budget);
+        if (errors.isEmpty())
+            return value;
+        Error error = errors.getFirst();
+        throw new InvalidPayloadException(
+                FieldPaths.describe(FieldPaths.join(segments(error)), JsonTrees.excerpt(error.getMessage())));
+    }
+
+    /** Returns whether a value is known to match the schema. */
+    boolean accepts(JsonNode value, StepBudget budget) {
+        try {
+            return firstError(value, budget).isEmpty();
+        } catch (InvalidPayloadException tooDeep) {
+            return false;
+        }
+    }
+
+    private List<Error> firstError(JsonNode value, StepBudget budget) {
         ExecutionContext context = new ExecutionContext(
                 schema.createExecutionContext().getExecutionConfig()) {
             @Override
@@ -68,11 +86,7 @@ final class JsonValidator {
             throw new InvalidPayloadException("The validation exceeds the thread's stack. "
                     + "In patterns, repeat a class such as [ab]* instead of a group such as (a|b)*.");
         }
-        if (context.getErrors().isEmpty())
-            return value;
-        Error error = context.getErrors().getFirst();
-        throw new InvalidPayloadException(
-                FieldPaths.describe(FieldPaths.join(segments(error)), JsonTrees.excerpt(error.getMessage())));
+        return context.getErrors();
     }
 
     private static RegularExpression expression(MeteredPattern pattern) {

@@ -10,10 +10,12 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.schema.bounded.StepBudget;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +27,16 @@ final class Subschemas {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final List<String> TYPES_WITH_KEYWORDS = List.of("object", "array", "string", "number");
+    private static final int STEPS_PER_VALIDATOR = 1_000;
 
+    private final List<JsonBundle> bundles;
     private final IdentityHashMap<JsonNode, JsonNode> targets = new IdentityHashMap<>();
     private final IdentityHashMap<JsonNode, JsonNode> reduced = new IdentityHashMap<>();
     private final Map<String, MeteredPattern> patterns = new HashMap<>();
 
     Subschemas(JsonBundle reader, JsonBundle writer) {
-        for (JsonBundle bundle : List.of(reader, writer)) {
+        bundles = List.of(reader, writer);
+        for (JsonBundle bundle : bundles) {
             bundle.targets().forEach(targets::put);
             patterns.putAll(bundle.patterns());
         }
@@ -68,10 +73,20 @@ final class Subschemas {
         return reduce(schema).equals(BooleanNode.FALSE);
     }
 
-    boolean hasDefault(JsonNode schema) {
+    /** Returns whether the schema of a property has a default, and accepts it. */
+    boolean hasValidDefault(JsonNode schema, StepBudget budget) {
+        return defaultOf(schema).filter(value -> {
+            budget.spend(STEPS_PER_VALIDATOR);
+            return bundles.stream().filter(bundle -> bundle.subschemas().contains(schema))
+                    .allMatch(bundle -> new JsonValidator(bundle.rootedAt(schema)).accepts(value, budget));
+        }).isPresent();
+    }
+
+    private Optional<JsonNode> defaultOf(JsonNode schema) {
         return Stream.iterate(schema, node -> !node.isMissingNode(),
                 node -> targets.getOrDefault(node.path("$ref"), MissingNode.getInstance()))
-                .limit(SchemaLimits.MAX_DEPTH).anyMatch(node -> node.has("default"));
+                .limit(SchemaLimits.MAX_DEPTH).filter(node -> node.has("default")).findFirst()
+                .map(node -> node.get("default"));
     }
 
     MeteredPattern pattern(String source) {

@@ -8,6 +8,7 @@ import io.tidemark.common.schema.avro.AvroSchema;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.json.JsonSchema;
 import io.tidemark.common.schema.protobuf.ProtobufSchema;
+import io.tidemark.common.text.TextEncoding;
 import java.util.Collection;
 import java.util.Objects;
 
@@ -21,7 +22,9 @@ public final class SchemaParser {
      *
      * @throws InvalidSchemaException if it is malformed or exceeds one of the {@link SchemaLimits}
      */
-    public static ParsedSchema parse(SchemaSource source) {
+    public static ParsedSchema parse(SchemaSource given) {
+        // A client that reads a file from Windows as UTF-8 sends its byte-order mark as a part of the schema.
+        SchemaSource source = given.mapTexts(TextEncoding::stripMark);
         checkSize(source.text(), source.dependencies().values());
         try {
             ParsedSchema schema = switch (source.type()) {

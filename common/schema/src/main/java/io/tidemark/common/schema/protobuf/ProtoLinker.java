@@ -31,6 +31,7 @@ final class ProtoLinker {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=\\r\\n]+");
     private static final Pattern BUILT_IN = Pattern
             .compile("(google/protobuf|google/type|confluent|confluent/types?)/\\w+\\.proto");
+    private static final Pattern OPTIONS = Pattern.compile("\\.?google\\.protobuf\\.\\w+Options");
     /** Shared by all schemas, and bounded by the files on the class path. */
     private static final Map<String, FileDescriptor> LINKED_BUILT_INS = new ConcurrentHashMap<>();
 
@@ -76,6 +77,8 @@ final class ProtoLinker {
         List<FileDescriptor> imports = new ArrayList<>();
         for (String imported : SyntaxTrees.imports(tree))
             imports.add(load(imported));
+        if (extendsOptionsWithoutImport(tree, imports))
+            imports.add(DescriptorProtos.getDescriptor());
         FileDescriptorProto proto = new ProtoCompiler(tree, OptionCodec.structural())
                 .compile(path, NameScope.of(tree, imports, budget));
         try {
@@ -83,6 +86,23 @@ final class ProtoLinker {
         } catch (DescriptorValidationException | RuntimeException e) {
             throw new InvalidSchemaException("Invalid declaration " + e.getMessage(), e);
         }
+    }
+
+    /** Other registries hold files that declare custom options and do not import what they extend. */
+    private static boolean extendsOptionsWithoutImport(ProtoFileElement tree, List<FileDescriptor> imports) {
+        String builtInPackage = DescriptorProtos.getDescriptor().getPackage();
+        return !builtInPackage.equals(tree.getPackageName())
+                && tree.getExtendDeclarations().stream()
+                        .anyMatch(each -> OPTIONS.matcher(each.getName()).matches())
+                && ProtoFiles.withPublicImports(imports).stream()
+                        .filter(file -> file.getPackage().equals(builtInPackage))
+                        .flatMap(file -> file.getMessageTypes().stream())
+                        .noneMatch(message -> OPTIONS.matcher(message.getFullName()).matches());
+    }
+
+    /** Returns whether a file was linked with one that it does not import. */
+    static boolean hasImplicitImport(FileDescriptor file) {
+        return file.getDependencies().size() > file.toProto().getDependencyCount();
     }
 
     private FileDescriptor load(String path) {

@@ -5,7 +5,9 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.tidemark.common.schema.Incompatibility;
+import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.schema.bounded.StepBudget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,15 +21,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds why a reader's schema cannot read a writer's. Messages are matched by name and fields by number. Each message of
- * the writer is compared at most once: its own, and the imported ones that their fields lead to.
+ * Finds why a reader's schema cannot read a writer's. Messages are matched by name and fields by number. It compares the
+ * writer's own messages, and the imported ones that their fields lead to, each pair at most once.
  */
 final class ProtobufComparison {
 
     private record MessagePair(Descriptor reader, Descriptor writer) {}
 
+    /** Messages of one name in many packages can form a quadratic number of pairs. */
+    private static final int MAX_STEPS = 10_000_000;
+    private static final int STEPS_PER_PAIR = 50;
+
     private final List<Incompatibility> found = new ArrayList<>();
-    private final Set<Descriptor> seen = new HashSet<>();
+    private final Set<MessagePair> seen = new HashSet<>();
+    private final StepBudget budget = new StepBudget(MAX_STEPS, () -> new InvalidSchemaException(
+            "The comparison exceeds " + MAX_STEPS
+                    + " steps. Move fewer messages to other packages at once."));
     private final Deque<MessagePair> pending = new ArrayDeque<>();
 
     private ProtobufComparison() {}
@@ -69,8 +78,11 @@ final class ProtobufComparison {
     }
 
     private void enqueue(Descriptor reader, Descriptor writer) {
-        if (seen.add(writer))
-            pending.add(new MessagePair(reader, writer));
+        MessagePair pair = new MessagePair(reader, writer);
+        if (seen.add(pair)) {
+            budget.spend((long) STEPS_PER_PAIR + reader.getFields().size() + writer.getFields().size());
+            pending.add(pair);
+        }
     }
 
     private void fields(Descriptor reader, Descriptor writer) {
@@ -121,7 +133,16 @@ final class ProtobufComparison {
                     : "FIELD_SCALAR_KIND_CHANGED";
         if (read.getType() != written.getType() || read.isMapField() != written.isMapField())
             return "FIELD_KIND_CHANGED";
-        return typeName(read).equals(typeName(written)) ? null : "FIELD_NAMED_TYPE_CHANGED";
+        return read.getType() == FieldDescriptor.Type.GROUP
+                || nameInPackage(read).equals(nameInPackage(written))
+                        ? null : "FIELD_NAMED_TYPE_CHANGED";
+    }
+
+    /** An imported message may move to another package, since a payload has only its fields. */
+    private static String nameInPackage(FieldDescriptor field) {
+        Descriptor type = field.getMessageType();
+        String prefix = type.getFile().getPackage();
+        return type.getFullName().substring(prefix.isEmpty() ? 0 : prefix.length() + 1);
     }
 
     /** Returns the same type for all that can read each other. */

@@ -2,11 +2,13 @@ package io.tidemark.common.schema.protobuf;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NumericNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
@@ -25,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,8 @@ final class ProtobufJson {
     /** A decimal with a longer text, or a greater scale, keeps the form of its message. */
     private static final int MAX_DECIMAL_CHARS = 1_000;
     private static final int MAX_HEAP_PER_CHAR = 200;
+    private static final Set<String> FLOAT_WRAPPERS = Set.of("google.protobuf.FloatValue",
+            "google.protobuf.DoubleValue");
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -96,7 +101,9 @@ final class ProtobufJson {
 
     ByteString parse(Descriptor type, String json) {
         try {
-            JsonNode tree = JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
+            JsonNode tree = JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).readTree(json);
+            checkNonFinite(type, tree);
             DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
             parser.merge(mapDecimals(type, tree, ProtobufJson::decimalMessage).toString(), message);
             return message.build().toByteString();
@@ -106,6 +113,39 @@ final class ProtobufJson {
             throw new InvalidPayloadException(
                     "The JSON does not match '" + type.getFullName() + "': " + e.getMessage(), e);
         }
+    }
+
+    /** A bare NaN reaches the library as a string, which a field of another type would take for its text. */
+    private static void checkNonFinite(Descriptor type, JsonNode node) {
+        if (node.isArray())
+            node.forEach(item -> checkNonFinite(type, item));
+        for (Map.Entry<String, JsonNode> member : node.properties()) {
+            if (!hasNonFinite(member.getValue()))
+                continue;
+            FieldDescriptor field = field(type, member.getKey());
+            if (field != null && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                    && !field.getMessageType().getFullName().startsWith("google.protobuf."))
+                checkNonFinite(field.getMessageType(), member.getValue());
+            else if (field == null || !isFloatingPoint(field))
+                throw new InvalidPayloadException("'" + member.getKey()
+                        + "' has NaN or Infinity, but is no float or double; write null for a missing value");
+        }
+    }
+
+    private static boolean hasNonFinite(JsonNode node) {
+        for (JsonNode child : node) {
+            if (hasNonFinite(child))
+                return true;
+        }
+        return node instanceof NumericNode number && number.isNaN();
+    }
+
+    private static boolean isFloatingPoint(FieldDescriptor field) {
+        return switch (field.getJavaType()) {
+            case FLOAT, DOUBLE -> true;
+            case MESSAGE -> FLOAT_WRAPPERS.contains(field.getMessageType().getFullName());
+            default -> false;
+        };
     }
 
     /** Replaces each decimal in a message, or in an array of messages. */

@@ -59,6 +59,19 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public String identity(boolean isNormalized) {
+        if (!isNormalized)
+            return canonicalText;
+        ProtoFileElement tree = ProtoReader.read(canonicalText);
+        return ProtoIdentity.of(ProtoNormalizer.normalize(tree, scope(tree)));
+    }
+
+    @Override
+    public List<String> defects() {
+        return ProtoDefects.of(file);
+    }
+
+    @Override
     public Optional<String> formatted(String format) {
         if (!format.equalsIgnoreCase("serialized"))
             return Optional.empty();

@@ -52,6 +52,11 @@ class AvroPayloadTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ['null','string'] | {'a':{'string':'x'}} | 'x'
+            ['null','long'] | {'a':9007199254740993.0} | 9007199254740993
+            'int' | {'a':1e3} | 1000
+            ['long','double'] | {'a':3.0} | 3.0
+            ['null','double'] | {'a':NaN} | 'NaN'
+            'float' | {'a':-Infinity} | '-Infinity'
             ['int','long'] | {'a':5000000000} | {'long':5000000000}
             ['float','double'] | {'a':0.123456789012} | 0.123456789012
             ['null','int'],'default':null | {} | null
@@ -70,6 +75,9 @@ class AvroPayloadTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ['null','R'] | {'a':{'a':null,'typo':1}} | 'a.typo'
             'int' | {} | 'a': it is missing
+            'long' | {'a':3.5} | found 3.5
+            'long' | {'a':1e19} | range of long
+            ['null','long','string'] | {'a':NaN} | found NaN
             {'type':'array','items':'int'} | {'a':[1,5000000000]} | 'a[1]'
             'float' | {'a':1e99} | range of float
             'R','default':{} | {} | nested deeper

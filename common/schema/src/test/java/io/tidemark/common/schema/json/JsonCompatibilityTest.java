@@ -95,4 +95,34 @@ class JsonCompatibilityTest {
                 json("{'oneOf':[" + members + "]}")))
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'properties':{'a':{},'b':{}},'additionalProperties':false} | {'properties':{'a':{}},'additionalProperties':false} | true
+            {'properties':{'a':{}}} | {'properties':{'a':{}},'additionalProperties':false} | true
+            {'type':'object'} | {'additionalProperties':{'type':'string'}} | true
+            {'patternProperties':{'^a':{}},'additionalProperties':false} | {'additionalProperties':false} | true
+            {'additionalProperties':{'type':'null'}} | {'additionalProperties':{'type':'string'}} | false
+            {'properties':{'a':{'type':'null'}}} | {'properties':{'a':{'type':'string'}},'additionalProperties':false} | false
+            """)
+    void theLenientPolicyLetsObjectsLosePropertiesAndClose(String written, String read, boolean passes) {
+        assertThat(reasons(json(read), json(written))).isNotEmpty();
+        assertThat(json(read).checkReads(json(written), CompatibilityPolicy.LENIENT).isEmpty())
+                .isEqualTo(passes);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'type':'string','default':%s} | '' | null
+            {'oneOf':[{'type':'null'},{'type':'integer'}],'default':%s} | null | 'null'
+            {'$ref':'#/definitions/x','default':%s} | 'ab' | 'b'
+            """)
+    void onlyAValidDefaultStandsInForARequiredProperty(String property, String valid, String invalid) {
+        ParsedSchema writer = json("{'additionalProperties':false}");
+        String reader = "{'definitions':{'x':{'pattern':'^a'}},'required':['a'],'properties':{'a':" + property
+                + "}}";
+        assertThat(reasons(json(reader.formatted(valid)), writer)).isEmpty();
+        assertThat(reasons(json(reader.formatted(invalid)), writer))
+                .containsExactly("REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL a");
+    }
 }

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SchemaParserTest {
@@ -64,7 +65,7 @@ class SchemaParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "5", "'int' 'int'", "'Unknown'", "['Unknown']", "['int','int']",
-        "{'type':'fixed','name':'a b','size':1}",
+        "{'type':'fixed','name':'a.','size':1}", "{'type':'Unknown'}",
         "{'type':'record','name':'R','fields':[{'name':'a','type':'X'}]}"})
     void malformedAvroIsRefusedWithItsCause(String text) {
         assertThatThrownBy(() -> avro(text)).isInstanceOf(InvalidSchemaException.class)
@@ -131,5 +132,62 @@ class SchemaParserTest {
         assertThat(avro(schema.formatted("n".repeat(200))).canonicalText()).contains("a1999");
         assertThatThrownBy(() -> avro(schema.formatted("n".repeat(10_000))))
                 .hasMessageContaining("Shorten its namespaces");
+    }
+
+    @Test
+    void anInvalidAvroNameIsADefectOfTheSchemaThatDefinesIt() {
+        String old = record("page-view", "{'type':'enum','name':'E','symbols':['1st']}",
+                "['null','page-view']");
+        assertThat(avro(old).defects()).hasSize(2).allMatch(each -> each.startsWith("Invalid Avro name"));
+        assertThat(avro(old).fromJson(quoted("{'a':'1st','b':null}"), null)).containsExactly(0, 0);
+        assertThat(avro("['page-view']", "page-view", old).defects()).isEmpty();
+    }
+
+    @Test
+    void aNamedAvroTypeMayBeWrappedInAnObjectWhereverATypeStands() {
+        String text = record("R", "%1$s", "['null',%1$s]", "{'type':'array','items':%1$s}",
+                "{'type':'map','values':%1$s},'default':{},'x':{'type':'S'}");
+        String[] references = {"T", record("T"), "S", record("S", "{'type':'T'}")};
+        assertThat(avro(text.formatted("{'type':'S','doc':'x'}"), references).canonicalText())
+                .isEqualTo(quoted(text.formatted("'S'")));
+        assertThat(avro("{'type':'S'}", references).canonicalText()).isEqualTo(quoted("'S'"));
+    }
+
+    @Test
+    void aByteOrderMarkIsNotPartOfASchema() {
+        assertThat(avro("\uFEFF['S']", "S", "\uFEFF" + record("S")).canonicalText())
+                .isEqualTo(quoted("['S']"));
+        assertThat(json("\uFEFF{}").canonicalText()).isEqualTo("{}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'type':'long','x':{'p':null,'q':1},'y':2} | {'y':2,'type':'long','x':{'q':1,'p':null}} | true | true
+            'int','aliases':['p','q'] | 'int','aliases':['q','p'],'order':'ascending' | true | true
+            ['double','null'],'default':1 | ['double','null'],'default':1.0 | true | true
+            {'type':'map','values':'float'},'default':{'k':1} | {'type':'map','values':'float'},'default':{'k':1.0} | true | true
+            {'type':'fixed','name':'F','size':1,'doc':''} | {'type':'fixed','name':'F','size':1} | false | true
+            'int','doc':'x' | 'int' | false | false
+            'int','x':[1,null] | 'int','x':['1',null] | false | false
+            'int','x':[18446744073709551615] | 'int','x':[18446744073709551615] | true | true
+            'int','default':1 | 'int','default':1.0 | false | false
+            'int','order':'ignore' | 'int' | false | false
+            ['int','null'] | ['null','int'] | false | false
+            {'type':'long','logicalType':'timestamp-millis'} | 'long' | false | false
+            {'type':'enum','name':'E','symbols':['A','B']} | {'type':'enum','name':'E','symbols':['B','A']} | false | false
+            """)
+    void onlySpellingsOfOneAvroSchemaShareAnIdentity(String one, String other, boolean plain,
+            boolean normalized) {
+        ParsedSchema first = avro(record("R", one));
+        ParsedSchema second = avro(record("R", other));
+        assertThat(first.identity(false).equals(second.identity(false))).isEqualTo(plain);
+        assertThat(first.identity(true).equals(second.identity(true))).isEqualTo(normalized);
+    }
+
+    @Test
+    void theIdentityOfAJsonSchemaIgnoresTheOrderOfKeysAndTheNotationOfNumbers() {
+        assertThat(json("{'maximum':100.0,'enum':[1.50,2]}").identity(false))
+                .isEqualTo(json("{'enum':[1.5,2],'maximum':1E+2}").identity(false))
+                .isNotEqualTo(json("{'enum':[1.5,'2'],'maximum':100}").identity(false));
     }
 }

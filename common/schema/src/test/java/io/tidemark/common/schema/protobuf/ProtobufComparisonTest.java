@@ -4,13 +4,16 @@ import static io.tidemark.common.schema.protobuf.TestProtos.PROTO3;
 import static io.tidemark.common.schema.protobuf.TestProtos.parse;
 import static io.tidemark.common.schema.protobuf.TestProtos.serialized;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.schema.CompatibilityPolicy;
 import io.tidemark.common.schema.Incompatibility;
 import io.tidemark.common.schema.SchemaLimits;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,5 +86,38 @@ class ProtobufComparisonTest {
     private static List<String> reasons(ProtobufSchema reader, ProtobufSchema writer) {
         return reader.checkReads(writer, CompatibilityPolicy.STRICT).stream()
                 .map(reason -> reason.kind() + " " + reason.path()).toList();
+    }
+
+    @Test
+    void anImportedMessageMayMoveToAnotherPackageAndIsStillCompared() {
+        String money = "syntax = 'proto3'; package %s; message Money { %s cents = 1; }";
+        ProtobufSchema writer = parse(PROTO3 + "import 'v1'; message M { v1.Money a = 1; v1.Money b = 2; }",
+                "v1",
+                money.formatted("v1", "int64"));
+        ProtobufSchema reader = parse(
+                PROTO3 + "import 'v2'; import 'v3'; message M { v2.Money a = 1; v3.Money b = 2; }",
+                "v2", money.formatted("v2", "int64"), "v3", money.formatted("v3", "string"));
+        assertThat(reasons(reader, writer)).containsExactly("FIELD_SCALAR_KIND_CHANGED v3.Money.cents");
+    }
+
+    @Test
+    void pairsOfMovedMessagesAreLimited() {
+        assertThatThrownBy(() -> reasons(withMoves(i -> i % 100), withMoves(i -> i / 100)))
+                .hasMessageContaining("10000000 steps");
+    }
+
+    /** Returns 10,000 fields, whose types are one large message in 100 packages. */
+    private static ProtobufSchema withMoves(IntUnaryOperator packageOfField) {
+        String fields = IntStream.range(1, 500).mapToObj(i -> "bool f%d = %<d;".formatted(i))
+                .collect(Collectors.joining());
+        String[] files = IntStream.range(0, 100).boxed()
+                .flatMap(i -> Stream.of("p" + i,
+                        "syntax = 'proto3'; package p" + i + "; message N {" + fields + "}"))
+                .toArray(String[]::new);
+        String imports = IntStream.range(0, 100).mapToObj(i -> "import 'p" + i + "';")
+                .collect(Collectors.joining());
+        return parse(IntStream.range(0, 10_000)
+                .mapToObj(i -> "p%d.N f%d = %<d;".formatted(packageOfField.applyAsInt(i), i + 1))
+                .collect(Collectors.joining("", PROTO3 + imports + "message M {", "}")), files);
     }
 }

@@ -66,6 +66,16 @@ class ProtobufPayloadTest {
                 .contains("9007199254740993");
     }
 
+    @Test
+    void numbersOfPythonAreAcceptedWhereTheyFit() {
+        ProtobufSchema row = parse(
+                PROTO3 + "message M { int64 n = 1; map<string, double> d = 2; string s = 3; M m = 4; }");
+        assertThat(row.toJson(ByteBuffer.wrap(row.fromJson("{\"n\":3.0,\"d\":{\"k\":NaN}}", null))))
+                .isEqualTo("{\"n\":\"3\",\"d\":{\"k\":\"NaN\"},\"s\":\"\"}");
+        assertThatThrownBy(() -> row.fromJson("{\"m\":{\"s\":NaN}}", null))
+                .hasMessageContaining("'s' has NaN");
+    }
+
     @ParameterizedTest
     @CsvSource({"Order, 00", "Refund, 0202", "Order.Line, 040000"})
     void indexesSelectTheMessage(String name, String indexes) {

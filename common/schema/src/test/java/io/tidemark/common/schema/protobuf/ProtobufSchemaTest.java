@@ -182,4 +182,33 @@ class ProtobufSchemaTest {
         assertThatThrownBy(() -> parse(text, "loop.proto", "import 'loop.proto';"))
                 .isInstanceOf(InvalidSchemaException.class).hasMessageContaining(cause);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            message M { optional bool a_b = 1 [json_name = 'aB']; } | message M { optional bool a_b = 1; } | true
+            enum E { Z = 0; N = -1; } enum D { A = 0; } | enum D { A = 0; } enum E { N = -1; Z = 0; } | true
+            option (x) = 0x10; option (y) = 1.0; | option (y) = 1; option (x) = 16; | true
+            option (x) = '1.0'; | option (x) = '1'; | false
+            message A {} message B {} | message B {} message A {} | false
+            message M { optional bool a = 1 [json_name = 'b']; } | message M { optional bool a = 1; } | false
+            """)
+    void onlySpellingsOfOneSchemaShareANormalizedIdentity(String one, String other, boolean isSame) {
+        assertThat(parse(one).identity(true).equals(parse(other).identity(true))).isEqualTo(isSame);
+        assertThat(parse(one).identity(false)).isNotEqualTo(parse(other).identity(false));
+    }
+
+    @Test
+    void whatOnlyProtocRefusesIsADefect() {
+        String options = "extend google.protobuf.FieldOptions { bool secret = 50001; } message M { bool a = 1 [(secret) = true]; }";
+        assertThat(parse(serialized(parse(PROTO3 + options))).defects()).singleElement().asString()
+                .contains("must import");
+        assertThat(parse(PROTO3 + "import 'google/protobuf/descriptor.proto';" + options).defects())
+                .isEmpty();
+        assertThat(parse(PROTO3 + "message M { int32 a = 1 [default = 5]; }").defects()).singleElement()
+                .asString()
+                .contains("shop.M.a");
+        assertThat(parse("import 'a'; import 'b';", "a", "message N {}", "b",
+                "message N { optional bool x = 1; }")
+                .defects()).singleElement().asString().contains("'N'", "one version");
+    }
 }

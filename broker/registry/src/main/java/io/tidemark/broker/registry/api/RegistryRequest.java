@@ -2,6 +2,7 @@ package io.tidemark.broker.registry.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.broker.registry.change.DefectCheck;
 import io.tidemark.broker.registry.change.SubmittedSchema;
 import io.tidemark.broker.registry.resolve.ParsedSchemas;
 import io.tidemark.broker.registry.state.RegistryError;
@@ -158,8 +159,12 @@ record RegistryRequest(RoutedCall routed, RegistryImage image, ParsedSchemas sch
         return content;
     }
 
+    /** Returns the schema in the body as a possible new version, or fails as its registration would. */
     SubmittedSchema submitted(SubjectName subject) {
-        return SubmittedSchema.of(image, schemas, subject, content(body(), subject), flag("normalize"));
+        SubmittedSchema schema = SubmittedSchema.of(image, schemas, subject, content(body(), subject),
+                flag("normalize"));
+        new DefectCheck(image, schemas).requireNoNewDefect(schema);
+        return schema;
     }
 
     /** Returns the text of a version in the requested format. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.tidemark.broker.registry.change.ImportSchema;
 import io.tidemark.broker.registry.change.RegisterSchema;
 import io.tidemark.broker.registry.change.SchemaDeletions;
+import io.tidemark.broker.registry.change.SchemaLookup;
 import io.tidemark.broker.registry.state.RegistryChange;
 import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.registry.state.RegistryException;
@@ -91,7 +92,8 @@ final class SubjectRoutes {
     private static JsonNode lookUp(RegistryRequest request) {
         SubjectName subject = request.subject(AclOperation.DESCRIBE);
         request.versions().requireSubject(subject, request.withDeleted());
-        return request.submitted(subject).lookUp(request.image(), request.schemas(), request.withDeleted())
+        return new SchemaLookup(request.image(), request.schemas(), subject, request.withDeleted())
+                .find(request.content(request.body(), subject), request.flag("normalize"))
                 .map(found -> found.toJson().put("schema", request.text(found)))
                 .orElseThrow(SubjectRoutes::notFound);
     }
@@ -128,7 +130,8 @@ final class SubjectRoutes {
         // Ids are shared by all subjects.
         request.require(AccessRight.onCluster(AclOperation.ALTER));
         return new ImportSchema(request.schemas(), new VersionKey(subject, version), id,
-                SchemaContent.parseGuid(RegistryJson.text(body, "guid", "")), content);
+                SchemaContent.parseGuid(RegistryJson.text(body, "guid", "")), content,
+                request.flag("verbatim"));
     }
 
     private static RegistryChange<List<Integer>> deleteSubject(RegistryRequest request) {

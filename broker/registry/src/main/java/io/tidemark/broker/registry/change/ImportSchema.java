@@ -9,6 +9,7 @@ import io.tidemark.broker.registry.state.SchemaContent;
 import io.tidemark.broker.registry.state.SubjectName;
 import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.broker.registry.state.VersionKey;
+import io.tidemark.common.schema.InvalidSchemaException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,9 +19,10 @@ import java.util.UUID;
  *
  * @param key its version is the subject's next one unless it is positive
  * @param guid records name it in their headers, so if it is given, it is kept, and the text is not printed again
+ * @param isVerbatim whether to store the schema without parsing it or resolving its references
  */
 public record ImportSchema(ParsedSchemas schemas, VersionKey key, int id, Optional<UUID> guid,
-        SchemaContent sent)
+        SchemaContent sent, boolean isVerbatim)
         implements
             RegistryChange<SubjectVersion> {
 
@@ -32,9 +34,11 @@ public record ImportSchema(ParsedSchemas schemas, VersionKey key, int id, Option
     @Override
     public Decided<SubjectVersion> decide(RegistryImage image) {
         SubjectName subject = key.subject();
-        SchemaContent canonical = SubmittedSchema.parse(image, schemas, subject, sent, false).content();
+        Optional<SubmittedSchema> parsed = parse(image);
+        SchemaContent canonical = parsed.map(SubmittedSchema::content).orElse(sent);
         Optional<SubjectVersion> holder = image.versions().withId(id, subject.wholeContext()).findFirst();
-        boolean isIdUsable = holder.map(each -> isSame(image, each, canonical)).orElse(true);
+        boolean isIdUsable = holder.map(each -> each.content().equals(sent)
+                || parsed.filter(schema -> isSame(image, each, schema)).isPresent()).orElse(true);
         Optional<SubjectVersion> existing = image.versions().withId(id, subject)
                 .filter(each -> isIdUsable && each.isLive() && (key.version() <= 0 || each.key().equals(key)))
                 .findFirst();
@@ -53,9 +57,24 @@ public record ImportSchema(ParsedSchemas schemas, VersionKey key, int id, Option
         return new Decided<>(NewVersions.add(image, added), added);
     }
 
-    private boolean isSame(RegistryImage image, SubjectVersion stored, SchemaContent canonical) {
-        return stored.content().equals(sent) || (stored.content().withText(canonical.text()).equals(canonical)
-                && schemas.isSameSchema(image, stored, canonical));
+    private Optional<SubmittedSchema> parse(RegistryImage image) {
+        if (!isVerbatim)
+            return Optional.of(SubmittedSchema.parse(image, schemas, key.subject(), sent, false));
+        SubmittedSchema.requireSize(sent.text());
+        if (sent.references().stream()
+                .anyMatch(each -> each.name().isEmpty() || each.subject().isEmpty() || each.version() <= 0))
+            throw new InvalidSchemaException(
+                    "A reference needs a name, a subject and the number of a version.");
+        return Optional.empty();
+    }
+
+    /** Registries print one schema differently, and may have normalized it. */
+    private boolean isSame(RegistryImage image, SubjectVersion stored, SubmittedSchema schema) {
+        SchemaContent canonical = schema.content();
+        return stored.content().withText(canonical.text()).equals(canonical)
+                && (schemas.isSameSchema(image, stored, canonical)
+                        || schemas.equivalentTo(image, stored.context(), canonical, schema.parsed(), true)
+                                .test(stored));
     }
 
     private VersionKey freeKey(RegistryImage image) {

@@ -13,6 +13,7 @@ import io.tidemark.broker.registry.state.VersionKey;
 import io.tidemark.broker.registry.state.VersionReference;
 import io.tidemark.common.schema.InvalidSchemaException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Makes a schema the next version of a subject. If a live version has it already, that is the result, in any mode. */
@@ -43,12 +44,22 @@ public final class RegisterSchema implements RegistryChange<SubjectVersion> {
 
     @Override
     public Decided<SubjectVersion> decide(RegistryImage image) {
-        SubmittedSchema plain = SubmittedSchema.of(image, schemas, subject, withText(image), normalize);
+        SchemaLookup lookup = new SchemaLookup(image, schemas, subject, false);
+        SubmittedSchema plain;
+        try {
+            plain = SubmittedSchema.of(image, schemas, subject, withText(image), normalize);
+        } catch (InvalidSchemaException e) {
+            return unchanged(lookup.findVerbatim(sent)).orElseThrow(() -> e);
+        }
         SubmittedSchema schema = plain.withInheritedContract(image);
-        return schema.lookUp(image, schemas, false)
-                .or(() -> plain.withOwnContract(image).lookUp(image, schemas, false))
-                .filter(each -> wantedVersion <= 0 || each.version() == wantedVersion)
-                .map(existing -> new Decided<>(List.of(), existing)).orElseGet(() -> add(image, schema));
+        return unchanged(
+                lookup.find(schema, List.of(schema.content(), plain.withOwnContract(image).content())))
+                .orElseGet(() -> add(image, schema));
+    }
+
+    private Optional<Decided<SubjectVersion>> unchanged(Optional<SubjectVersion> existing) {
+        return existing.filter(each -> wantedVersion <= 0 || each.version() == wantedVersion)
+                .map(each -> new Decided<>(List.of(), each));
     }
 
     /** A request with only metadata or rules means the schema of the latest version. */
@@ -94,6 +105,7 @@ public final class RegisterSchema implements RegistryChange<SubjectVersion> {
         for (VersionReference each : schema.content().references())
             if (image.versions().require(each.target(subject.context()), true).isDeleted())
             throw new InvalidSchemaException("The reference '" + each.name() + "' is to a deleted version.");
+        new DefectCheck(image, schemas).requireNoNewDefect(schema);
         List<String> reasons = compatibility.asNextVersion(image, schema);
         if (!reasons.isEmpty())
             throw RegistryError.INCOMPATIBLE_SCHEMA.exception(

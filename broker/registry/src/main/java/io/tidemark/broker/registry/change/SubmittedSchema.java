@@ -12,7 +12,7 @@ import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaLimits;
 import java.util.Comparator;
-import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *
  * @param content with the canonical text, and with numbers for references to the latest versions
  */
-public record SubmittedSchema(SubjectName subject, SchemaContent content, ParsedSchema parsed) {
+public record SubmittedSchema(SubjectName subject, SchemaContent content, ParsedSchema parsed,
+        boolean isNormalized) {
 
     /**
      * Parses a client's schema.
@@ -47,10 +48,10 @@ public record SubmittedSchema(SubjectName subject, SchemaContent content, Parsed
         ParsedSchema parsed = schemas.of(image, subject.context(), content);
         String text = isNormalized ? parsed.normalizedText() : parsed.canonicalText();
         requireSize(text);
-        return new SubmittedSchema(subject, content.withText(text), parsed);
+        return new SubmittedSchema(subject, content.withText(text), parsed, isNormalized);
     }
 
-    private static void requireSize(String text) {
+    static void requireSize(String text) {
         if (text.isBlank())
             throw RegistryError.INVALID_SCHEMA.exception("Empty schema");
         if (text.length() > SchemaLimits.MAX_TEXT_CHARS)
@@ -70,12 +71,9 @@ public record SubmittedSchema(SubjectName subject, SchemaContent content, Parsed
                         "The reference '" + reference.name() + "' to " + key + " was not found."));
     }
 
-    /** Finds it among the subject's versions. Metadata and rules that it does not have itself match any. */
-    public Optional<SubjectVersion> lookUp(RegistryImage image, ParsedSchemas schemas, boolean withDeleted) {
-        return image.versions().newestFirst(subject, withDeleted)
-                .filter(each -> DataContract.isSatisfiedBy(content, each.content())
-                        && schemas.isSameSchema(image, each, content))
-                .findFirst();
+    /** Returns a test for the versions that have it in any spelling. */
+    Predicate<SubjectVersion> equivalents(RegistryImage image, ParsedSchemas schemas) {
+        return schemas.equivalentTo(image, subject.context(), content, parsed, isNormalized);
     }
 
     /** Returns it with the metadata and rules that it would have as the subject's next version. */
@@ -92,6 +90,6 @@ public record SubmittedSchema(SubjectName subject, SchemaContent content, Parsed
 
     private SubmittedSchema inheriting(RegistryImage image, SchemaContent previous) {
         return new SubmittedSchema(subject, DataContract.inherit(content, previous, image.config(subject)),
-                parsed);
+                parsed, isNormalized);
     }
 }

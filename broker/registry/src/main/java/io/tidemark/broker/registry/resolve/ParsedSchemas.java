@@ -3,12 +3,17 @@ package io.tidemark.broker.registry.resolve;
 import io.tidemark.broker.registry.state.RegistryImage;
 import io.tidemark.broker.registry.state.SchemaContent;
 import io.tidemark.broker.registry.state.SubjectVersion;
+import io.tidemark.broker.registry.state.VersionKey;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Parses schemas with their references, and caches them. Safe on any thread. */
@@ -19,7 +24,26 @@ public final class ParsedSchemas {
     private static final int MIN_CHARS = 200;
     private static final int MAX_FINGERPRINTS = 40_000;
 
-    private record FingerprintKey(String context, int id, UUID guid) {}
+    /** The texts by which a version can be found. */
+    private enum Spellings {
+        PRINTED, IDENTITY, NORMALIZED_IDENTITY;
+
+        static Spellings identity(boolean isNormalized) {
+            return isNormalized ? NORMALIZED_IDENTITY : IDENTITY;
+        }
+
+        List<String> of(ParsedSchema schema) {
+            return switch (this) {
+                case PRINTED ->
+                    Stream.concat(Stream.of(schema.canonicalText()), schema.formatted("resolved").stream())
+                            .toList();
+                case IDENTITY -> List.of(schema.identity(false));
+                case NORMALIZED_IDENTITY -> List.of(schema.identity(true));
+            };
+        }
+    }
+
+    private record FingerprintKey(String context, int id, UUID guid, Spellings kind) {}
 
     private final Function<SchemaSource, ParsedSchema> parser;
     private final WeightedCache<SchemaSource, ParsedSchema> parsed;
@@ -57,17 +81,37 @@ public final class ParsedSchemas {
             return stored.references().equals(wanted.references());
         if (!wanted.references().isEmpty() && !stored.references().equals(wanted.references()))
             return false;
-        List<Integer> hashes = fingerprints.get(
-                new FingerprintKey(version.context(), version.id(), version.guid()), 1,
-                () -> spellings(image, version).stream().map(String::hashCode).toList());
-        return hashes.contains(wanted.text().hashCode()) && spellings(image, version).contains(wanted.text());
+        return hasSpelling(image, version, Spellings.PRINTED, wanted.text());
     }
 
-    private List<String> spellings(RegistryImage image, SubjectVersion version) {
+    /**
+     * Returns a test for the versions that have a schema in any spelling, whatever their metadata and rules are. A
+     * schema without references is complete, so it also matches a version that has some.
+     */
+    public Predicate<SubjectVersion> equivalentTo(RegistryImage image, String context, SchemaContent wanted,
+            ParsedSchema schema, boolean isNormalized) {
+        String identity = schema.identity(isNormalized);
+        Set<Map.Entry<String, VersionKey>> targets = wanted.targets(context);
+        return version -> version.content().type() == wanted.type()
+                && (targets.isEmpty() || targets.equals(version.content().targets(version.context())))
+                && hasSpelling(image, version, Spellings.identity(isNormalized), identity);
+    }
+
+    /** Returns why the references of a schema are ambiguous; empty if each name stands for one schema. */
+    public Optional<String> referenceConflict(RegistryImage image, String context, SchemaContent content) {
+        return ReferenceResolver.conflict(image.versions(), context, content);
+    }
+
+    private boolean hasSpelling(RegistryImage image, SubjectVersion version, Spellings kind, String text) {
+        List<Integer> hashes = fingerprints.get(
+                new FingerprintKey(version.context(), version.id(), version.guid(), kind), 1,
+                () -> spellings(image, version, kind).stream().map(String::hashCode).toList());
+        return hashes.contains(text.hashCode()) && spellings(image, version, kind).contains(text);
+    }
+
+    private List<String> spellings(RegistryImage image, SubjectVersion version, Spellings kind) {
         try {
-            ParsedSchema schema = of(image, version);
-            return Stream.concat(Stream.of(schema.canonicalText()), schema.formatted("resolved").stream())
-                    .toList();
+            return kind.of(of(image, version));
         } catch (InvalidSchemaException e) {
             return List.of();
         }

@@ -10,8 +10,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +68,12 @@ public record SchemaContent(SchemaType type, String text, List<VersionReference>
 
     public SchemaContent withReferences(List<VersionReference> others) {
         return new SchemaContent(type, text, others, metadata, ruleSet);
+    }
+
+    /** Returns its references by what they mean in a context, whatever their order and spelling are. */
+    public Set<Map.Entry<String, VersionKey>> targets(String context) {
+        return references.stream().map(each -> Map.entry(each.name(), each.target(context)))
+                .collect(Collectors.toSet());
     }
 
     /** Returns a property of the metadata. */

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.tidemark.cli.show.JsonLines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * are accepted as well: a key or value that is not a string becomes its JSON text, and headers may be an object.
  */
 public final class RecordJsonParser {
-    private static final JsonFactory FACTORY = JsonFactory.builder().build();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
+            .build();
 
     private final JsonParser json;
     private final Set<RecordPart> withSchema;
@@ -103,7 +107,12 @@ public final class RecordJsonParser {
         if (name.endsWith(JsonLines.BASE64))
             throw new MalformedLine(
                     "has " + name + ", but a schema needs JSON, as 'consume --decode' prints it");
-        return jsonText();
+        // Python writes NaN without quotes. The schema decides whether the field may have it.
+        JsonParser.Feature nonFinite = JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS.mappedFeature();
+        json.enable(nonFinite);
+        byte[] text = jsonText();
+        json.disable(nonFinite);
+        return text;
     }
 
     /** The id itself is ignored, since the command line chooses the schema. */

@@ -7,11 +7,14 @@ import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.schema.SchemaType;
+import io.tidemark.common.schema.json.JsonSchema;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes the keys or the values of a topic, and caches their schemas. */
 public final class PayloadDecoder {
@@ -19,10 +22,13 @@ public final class PayloadDecoder {
     /** A key or value as JSON, with the id of its schema. */
     public record DecodedPayload(int schemaId, RawJson json) {}
 
-    private record WriterSchema(int id, boolean isProtobuf, ParsedSchema parsed) {
+    /** @param parsed null for a JSON schema, whose payloads are shown even if they do not match it */
+    private record WriterSchema(int id, boolean isProtobuf, @Nullable ParsedSchema parsed) {
 
         /** The serializer of kafkajs writes Protobuf without message indexes, and by default the first message. */
         String toJson(ByteBuffer payload, int maxChars) {
+            if (parsed == null)
+                return JsonSchema.toJsonUnvalidated(payload, maxChars);
             try {
                 return parsed.toJson(payload, maxChars);
             } catch (InvalidPayloadException e) {
@@ -88,6 +94,8 @@ public final class PayloadDecoder {
         if (found.isEmpty())
             return Optional.empty();
         RegisteredVersion version = found.get();
+        if (version.definition().schemaType().equals(SchemaType.JSON.name()))
+            return Optional.of(new WriterSchema(version.id(), false, null));
         return Optional.of(new WriterSchema(version.id(), version.definition().isProtobuf(),
                 SchemaLinker.parse(version.subject(), version.definition(),
                         name -> counted(registry.find(name)))));

@@ -131,12 +131,17 @@ public final class RegistryClient implements AutoCloseable {
                 : lookUp(subject, schema, normalize).orElseThrow(() -> noSubject(subject));
     }
 
-    /** Adds a version with its id and number, to a subject in IMPORT mode. */
-    public void importVersion(RegisteredVersion version) throws CommandException {
-        JsonNode added = transport.send("POST", path(version.subject()) + "/versions",
-                version.definition().toJson()
-                        .put("id", version.id()).put("version", version.version())
-                        .put("guid", version.guid()))
+    /**
+     * Adds a version with its id and number, to a subject in IMPORT mode.
+     *
+     * @param isVerbatim whether the registry is to store the schema without parsing it
+     */
+    public void importVersion(RegisteredVersion version, boolean isVerbatim) throws CommandException {
+        JsonNode added = transport
+                .send("POST", path(version.subject()) + "/versions" + (isVerbatim ? "?verbatim=true" : ""),
+                        version.definition().toJson()
+                                .put("id", version.id()).put("version", version.version())
+                                .put("guid", version.guid()))
                 .require();
         if (added.path("id").asInt(-1) != version.id()
                 || added.path("version").asInt(version.version()) != version.version())

@@ -32,6 +32,9 @@ final class SchemaFileOptions {
 
     private static final int MAX_FILE_BYTES = 4 * SchemaLimits.MAX_TEXT_CHARS;
     private static final Pattern WITH_VERSION = Pattern.compile("(.+):(?:(\\d{1,9})|latest)");
+    private static final Pattern STRING_OR_COMMENT = Pattern.compile(
+            "\"(?:[^\"\\\\]++|\\\\.)*+\"?|'(?:[^'\\\\]++|\\\\.)*+'?|//[^\\n]*+|/\\*.*?(?:\\*/|\\z)",
+            Pattern.DOTALL);
 
     @Option(names = "--type", paramLabel = "TYPE", description = "avro, protobuf or json (default: by the file's name and content, else the subject's).")
     private @Nullable SchemaType type;
@@ -76,7 +79,8 @@ final class SchemaFileOptions {
                 throw new CommandException("'" + file + "' is too large: a schema may have "
                         + ConsoleText.count(SchemaLimits.MAX_TEXT_CHARS, "character"));
             String text = TextEncoding.decode(ByteBuffer.wrap(bytes));
-            if (text.indexOf(TextEncoding.MALFORMED) >= 0 && !TextEncoding.isUtf8(bytes))
+            // The registry stores no comments, so their encoding does not matter.
+            if (withoutComments(text).indexOf(TextEncoding.MALFORMED) >= 0 && !TextEncoding.isUtf8(bytes))
                 throw new CommandException("'" + file
                         + "' is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
             if (text.isBlank())
@@ -87,12 +91,18 @@ final class SchemaFileOptions {
         }
     }
 
+    private static String withoutComments(String text) {
+        return STRING_OR_COMMENT.matcher(text)
+                .replaceAll(token -> token.group().startsWith("/") ? " "
+                        : Matcher.quoteReplacement(token.group()));
+    }
+
     /** Files named {@code .json} hold Avro too, and a text such as {@code {"type":"string"}} is valid in both. */
     static Optional<SchemaType> detect(String fileName, String text) {
         String name = fileName.toLowerCase(Locale.ROOT);
         if (name.endsWith(".avsc"))
             return Optional.of(SchemaType.AVRO);
-        if (name.endsWith(".proto") || text.stripLeading().startsWith("syntax"))
+        if (name.endsWith(".proto") || withoutComments(text).stripLeading().startsWith("syntax"))
             return Optional.of(SchemaType.PROTOBUF);
         try {
             JsonNode json = RestJson.parse(text.getBytes(StandardCharsets.UTF_8));

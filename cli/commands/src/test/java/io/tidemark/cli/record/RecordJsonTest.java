@@ -7,6 +7,7 @@ import io.tidemark.cli.show.JsonLines;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -72,5 +73,12 @@ class RecordJsonTest {
     void aMistakeIsNamed(String line, String complaint) {
         assertThatThrownBy(() -> parse(line)).isInstanceOf(MalformedLine.class)
                 .hasMessageStartingWith(complaint);
+    }
+
+    @Test
+    void aBareNaNStaysBareInAValueThatHasASchema() throws MalformedLine {
+        byte[] line = "{\"value\":{\"a\":NaN,\"b\":[-Infinity]}}".getBytes(StandardCharsets.UTF_8);
+        assertThat(RecordJsonParser.parse("t", line, Set.of(RecordPart.VALUE)).value())
+                .asString(StandardCharsets.UTF_8).isEqualTo("{\"a\":NaN,\"b\":[-Infinity]}");
     }
 }

@@ -1,21 +1,32 @@
 package io.tidemark.cli.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.record.RecordPart;
+import io.tidemark.cli.registry.PayloadDecoder;
+import io.tidemark.cli.registry.RegistryClient;
+import io.tidemark.cli.registry.TaggedPayload;
+import io.tidemark.common.schema.InvalidPayloadException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs the commands against registries that are old, or that fail in the middle. */
@@ -87,6 +98,54 @@ class UnusualRegistryTest {
         responses.put("GET /web", "200 <html>");
         assertThat(run("export", "--registry", url + "/web"))
                 .contains("does not answer as a schema registry");
+    }
+
+    @Test
+    void anImportTakesWhatItCannotParseButNoLiveVersionWithoutItsReference(@TempDir Path directory)
+            throws IOException {
+        String version = "{'kind':'version','subject':'s','version':1,'id':5,'deleted':%s,'schema':'\\'Gone\\'','references':[%s]}\n{'kind':'end'}";
+        String dangling = "{'name':'Gone','subject':'gone','version':1}";
+        Path file = directory.resolve("export");
+        String[] words = {"import", file.toString(), "--registry", url + "/new"};
+        responses.putAll(Map.of("POST /new/subjects", "200 {'id':5}", "DELETE /new/subjects", "200 1"));
+
+        Files.writeString(file, version.formatted(false, dangling).replace('\'', '"'));
+        assertThat(run(words)).contains("is missing", "Nothing was imported");
+        for (String line : List.of(version.formatted(false, ""), version.formatted(true, dangling))) {
+            changes.clear();
+            Files.writeString(file, line.replace('\'', '"'));
+            assertThat(run(words)).contains("Imported 1 version", "cannot parse 1 version",
+                    "version 1 of 's': ");
+            assertThat(changes).contains("POST /new/subjects/s/versions?verbatim=true");
+        }
+    }
+
+    @Test
+    void onlyTheCommentsOfAFileMayHaveAnotherEncoding(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("schema");
+        String[] words = {"register", "s", file.toString(), "--registry", url + "/old"};
+        responses.put("POST /old/subjects", "200 {'id':7,'version':3}");
+        Files.writeString(file, "// © Ann's\r\nsyntax = 'proto3'; /* é*/", StandardCharsets.ISO_8859_1);
+        assertThat(run(words)).startsWith("Registered");
+        Files.writeString(file, "syntax = 'proto3'; option (url) = 'a//é';", StandardCharsets.ISO_8859_1);
+        assertThat(run(words)).contains("is not in UTF-8");
+    }
+
+    @Test
+    void jsonIsDecodedEvenIfItDoesNotMatchItsSchema() throws CommandException {
+        responses.put("GET /old/schemas/ids/1", "200 {'schemaType':'JSON','schema':'false'}");
+        try (RegistryClient registry = RegistryClient.ofSource(url + "/old", null)) {
+            PayloadDecoder decoder = new PayloadDecoder(registry, "t", RecordPart.VALUE);
+            assertThat(decoder.decode(tagged("[null, NaN]")).json().text()).isEqualTo("[null,\"NaN\"]");
+            assertThatThrownBy(() -> decoder.decode(tagged("[null")))
+                    .isInstanceOf(InvalidPayloadException.class);
+        }
+    }
+
+    private static TaggedPayload tagged(String json) {
+        return TaggedPayload.of(
+                new ConsumerRecord<>("t", 0, 0, null, ("\0\0\0\0\1" + json).getBytes(StandardCharsets.UTF_8)),
+                RecordPart.VALUE).orElseThrow();
     }
 
     private void respond(HttpExchange exchange) throws IOException {

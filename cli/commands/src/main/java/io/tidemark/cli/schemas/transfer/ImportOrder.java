@@ -39,7 +39,7 @@ final class ImportOrder {
         return order.ordered;
     }
 
-    /** Cycles and longer chains have no valid order; {@link VersionComparison} reports them. */
+    /** Cycles and longer chains have no valid order; {@link VersionComparison} fails to parse them. */
     private void visit(RegisteredVersion version, int depth) {
         if (depth > SchemaLimits.MAX_DEPTH || !visited.add(version.name()))
             return;

@@ -10,6 +10,7 @@ import io.tidemark.cli.registry.VersionName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +42,8 @@ final class ImportPlan {
     /** Subjects of the source that an interrupted import has left in IMPORT mode. */
     final Set<String> unfinished = new TreeSet<>();
     final List<String> conflicts = new ArrayList<>();
+    /** The additions that cannot be parsed, with the reasons. They are stored as they are, since records name their ids. */
+    final Map<VersionName, String> unparsed = new LinkedHashMap<>();
 
     private final RegistryDump source;
     private final RegistryDump target;
@@ -66,10 +69,12 @@ final class ImportPlan {
         for (RegisteredVersion each : ImportOrder.of(source)) {
             comparison.conflict(each).ifPresent(reason -> conflicts.add(each.name() + ": " + reason));
             Optional<RegisteredVersion> present = target.find(each.name());
-            if (present.isEmpty())
+            if (present.isEmpty()) {
                 additions.add(each);
-            else if (each.deleted() && !present.get().deleted())
+                comparison.parseFailure(each).ifPresent(reason -> unparsed.put(each.name(), reason));
+            } else if (each.deleted() && !present.get().deleted()) {
                 deletions.add(each.name());
+            }
         }
         Collections.reverse(deletions);
     }

@@ -56,7 +56,7 @@ final class ImportRun {
                 importing = version.subject();
                 client().settings().setMode(version.subject(), SettingsClient.IMPORT, true);
             }
-            client().importVersion(version);
+            client().importVersion(version, plan.unparsed.containsKey(version.name()));
             if (version.deleted())
                 registry.delete(version.name(), false);
         } catch (CommandException e) {

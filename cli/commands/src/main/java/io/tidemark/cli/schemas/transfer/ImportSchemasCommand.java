@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 public final class ImportSchemasCommand extends RegistryCommand {
 
     private record ImportJson(int added, int present, int softDeleted, int settings, List<String> conflicts,
-            boolean dryRun) {}
+            boolean dryRun, List<String> unparsed) {}
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_SHOWN_CONFLICTS = 20;
@@ -50,7 +50,7 @@ public final class ImportSchemasCommand extends RegistryCommand {
     @Option(names = "--dry-run", description = "Only look for conflicts, and show what would change.")
     private boolean isDryRun;
 
-    @Option(names = "--json", description = "One JSON object: added, present, softDeleted, settings, conflicts, dryRun.")
+    @Option(names = "--json", description = "One JSON object: added, present, softDeleted, settings, conflicts, dryRun, unparsed.")
     private boolean json;
 
     @Override
@@ -63,7 +63,9 @@ public final class ImportSchemasCommand extends RegistryCommand {
                 source.versions().size() - plan.additions.size(),
                 plan.deletions.size(), plan.settings.values().stream().mapToInt(ObjectNode::size).sum(),
                 plan.conflicts,
-                isDryRun || !plan.conflicts.isEmpty());
+                isDryRun || !plan.conflicts.isEmpty(),
+                plan.unparsed.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue())
+                        .toList());
         if (json)
             new JsonLines(out()).write(result);
         else
@@ -72,10 +74,22 @@ public final class ImportSchemasCommand extends RegistryCommand {
         if (!plan.conflicts.isEmpty())
             throw new CommandException("Nothing was imported, because of "
                     + ConsoleText.count(plan.conflicts.size(), "conflict"));
+        warn(plan, result.unparsed());
+        return 0;
+    }
+
+    private void warn(ImportPlan plan, List<String> unparsed) {
+        if (!unparsed.isEmpty())
+            err().println(
+                    "Tidemark cannot parse %s. Clients get the text by its id, but Tidemark cannot validate or compare with it:"
+                            .formatted(ConsoleText.count(unparsed.size(), "version")));
+        unparsed.stream().limit(MAX_SHOWN_CONFLICTS)
+                .forEach(each -> err().println(ConsoleText.sanitize("  " + each)));
+        if (unparsed.size() > MAX_SHOWN_CONFLICTS)
+            err().println("  ... --json lists all of them");
         plan.closedScopes().forEach((scope, mode) -> err().println(ConsoleText.sanitize(
                 "The mode of %s %s %s, which refuses new schemas; 'tidemark schemas config' changes it"
                         .formatted(SettingsClient.describe(scope), isDryRun ? "would be" : "is", mode))));
-        return 0;
     }
 
     private RegistryDump readSource() throws CommandException {

@@ -7,9 +7,12 @@ import io.tidemark.cli.registry.SchemaLinker;
 import io.tidemark.cli.registry.VersionName;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.schema.SchemaType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the versions of a source that a target cannot take with their ids and numbers. */
 final class VersionComparison {
@@ -34,26 +37,56 @@ final class VersionComparison {
         if (present != null && present.deleted() && !version.deleted())
             return Optional.of("it is soft-deleted here, but not in the source");
         RegisteredVersion holder = holders.computeIfAbsent(qualifiedId(version), _ -> version);
+        if (!isSameSchema(holder, version))
+            return Optional.of("its id " + version.id() + " belongs to another schema, in " + holder.name());
+        return present == null ? whyUnstorable(version).map(reason -> "it is invalid: " + reason)
+                : Optional.empty();
+    }
+
+    /** Returns why a version's schema cannot be parsed; empty if it can. */
+    Optional<String> parseFailure(RegisteredVersion version) throws CommandException {
         try {
-            if (present == null)
-                parse(version);
-            return holder.definition().equals(version.definition())
-                    || normalized(holder).equals(normalized(version)) ? Optional.empty()
-                            : Optional.of("its id " + version.id() + " belongs to another schema, in "
-                                    + holder.name());
+            parse(version);
+            return Optional.empty();
         } catch (InvalidSchemaException e) {
-            return Optional.of("it is invalid: " + e.getMessage());
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
+    private Optional<String> whyUnstorable(RegisteredVersion version) {
+        SchemaDefinition schema = version.definition();
+        if (Stream.of(SchemaType.values()).noneMatch(each -> each.name().equals(schema.schemaType())))
+            return Optional.of("The type " + schema.schemaType() + " is unknown");
+        if (schema.schema().isBlank() || schema.schema().length() > SchemaLimits.MAX_TEXT_CHARS
+                || schema.references().size() > SchemaLimits.MAX_REFERENCES)
+            return Optional.of("A schema must have 1 to %d characters, and at most %d references"
+                    .formatted(SchemaLimits.MAX_TEXT_CHARS, SchemaLimits.MAX_REFERENCES));
+        // Confluent's registry permits the permanent deletion of what only soft-deleted versions refer to.
+        return schema.references().stream().map(each -> each.target(version.subject()))
+                .filter(name -> find(name).isEmpty() && !(version.deleted() && name.version() > 0))
+                .findFirst()
+                .map(name -> "The referenced " + name + " is missing");
+    }
+
     /** Registries print the same schema differently. */
-    private SchemaDefinition normalized(RegisteredVersion version) throws CommandException {
-        return version.definition().withText(parse(version).normalizedText());
+    private boolean isSameSchema(RegisteredVersion one, RegisteredVersion other) throws CommandException {
+        try {
+            return one.definition().equals(other.definition()) || identity(one).equals(identity(other));
+        } catch (InvalidSchemaException e) {
+            return false;
+        }
+    }
+
+    private SchemaDefinition identity(RegisteredVersion version) throws CommandException {
+        return version.definition().withText(parse(version).identity(true));
+    }
+
+    private Optional<RegisteredVersion> find(VersionName name) {
+        return target.find(name).or(() -> source.find(name));
     }
 
     private ParsedSchema parse(RegisteredVersion version) throws CommandException {
-        return SchemaLinker.parse(version.subject(), version.definition(),
-                name -> target.find(name).or(() -> source.find(name)));
+        return SchemaLinker.parse(version.subject(), version.definition(), this::find);
     }
 
     private static String qualifiedId(RegisteredVersion version) {

@@ -223,7 +223,8 @@ class SchemaCommandsIT {
 
         assertThat(failure(1, "schemas import " + file(good))).contains("is incomplete");
         assertThat(failure(1, "schemas import " + file(good + version(":.busy:b", 1, 1, live, "'bytes'")
-                + version(":.busy:c", 1, 2, live, "'Unknown'")
+                + version(":.busy:c", 1, 2,
+                        live + ",'references':[{'name':'Unknown','subject':'gone','version':1}]", "'Unknown'")
                 + version(":.busy:locked", 1, 3, live, "'float'") + END)))
                 .contains("id 1 belongs to another schema", "is invalid", "read-only", "--settings keep",
                         "4 conflicts");

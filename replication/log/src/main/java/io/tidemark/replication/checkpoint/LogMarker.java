@@ -15,10 +15,16 @@ public enum LogMarker {
     GAPLESS("no-gaps"),
 
     /**
-     * A gap was copied from another log. That one was compacted, though the topic may no longer be and this replica
+     * A gap was copied from another log, or adopted from Kafka. That log was compacted, though the topic may no longer be and this replica
      * never has been; so a missing offset is no evidence of damage here.
      */
     COPIED_GAPS("copied-gaps"),
+
+    /**
+     * The first segment is empty because its records are missing. Without this evidence an empty first segment of a
+     * compacted log is a gap: Kafka's cleaner leaves one whenever it removes all of a segment's records.
+     */
+    LOST_START("lost-start"),
     /**
      * The last segment is being truncated; set before the truncation, and cleared after it is synced. A process that is
      * killed between truncating the file and syncing it leaves a file that looks shorter than it may be on disk. If new

@@ -97,11 +97,34 @@ public final class KeyOffsets implements AutoCloseable {
         return true;
     }
 
+    /** As {@link #putAll}, for the tombstones of a batch. */
+    public boolean putTombstones(RecordBatch batch) throws IOException {
+        if (batch.recordCount() == 0)
+            return true;
+        if (!hasRoomFor(batch.recordCount()))
+            return false;
+        try (RecordInput in = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount(); i++) {
+                in.next(Integer.MAX_VALUE);
+                long keyBytes = in.number();
+                long at = keyBytes < 0 ? -1 : find(in, keyBytes);
+                if (at >= 0 && in.number() < 0)
+                    put(at, batch.baseOffset() + in.offsetDelta());
+                in.skipRemaining();
+            }
+        }
+        return true;
+    }
+
+    /** Reads a key of this length; returns its offset, or -1 if the table lacks it. */
+    public long offsetOf(RecordInput in, long keyBytes) throws IOException {
+        return table.get(ValueLayout.JAVA_LONG, find(in, keyBytes) + OFFSET_AT) - 1;
+    }
+
     /** Reads the key of the record at an offset; returns whether it has one, and no newer record is known. */
     boolean isNewest(RecordInput in, long offset) throws IOException {
         long keyBytes = in.number();
-        return keyBytes >= 0
-                && offset >= table.get(ValueLayout.JAVA_LONG, find(in, keyBytes) + OFFSET_AT) - 1;
+        return keyBytes >= 0 && offset >= offsetOf(in, keyBytes);
     }
 
     /** Reads a key; returns its slot, or the free slot where it belongs. */

@@ -31,6 +31,9 @@ final class LogIntegrity {
     /** Whether {@link LogMarker#COPIED_GAPS} exists; null until that matters. */
     private @Nullable Boolean hasCopiedGaps;
 
+    /** Whether {@link LogMarker#LOST_START} exists; null until that matters. */
+    private @Nullable Boolean isStartMarkedLost;
+
     private List<Damage> recoveredDamage = List.of();
 
     LogIntegrity(SegmentFiles files, SegmentList segments, OffsetBounds offsets, UnsyncedChanges unsynced,
@@ -48,23 +51,37 @@ final class LogIntegrity {
                 && !hasCopiedGaps();
     }
 
-    private boolean hasCopiedGaps() {
+    boolean hasCopiedGaps() {
         try {
-            if (hasCopiedGaps == null) {
-                Path marker = files.directory().resolve(LogMarker.COPIED_GAPS.fileName);
-                files.environment().coldReads().requireName(marker);
-                hasCopiedGaps = files.environment().disk().exists(marker);
-            }
+            if (hasCopiedGaps == null)
+                hasCopiedGaps = exists(LogMarker.COPIED_GAPS);
             return hasCopiedGaps;
         } catch (IOException unknown) {
             return false; // no reader skips a gap without the evidence
         }
     }
 
+    private boolean isStartMarkedLost() {
+        try {
+            if (isStartMarkedLost == null)
+                isStartMarkedLost = exists(LogMarker.LOST_START);
+            return isStartMarkedLost;
+        } catch (IOException unknown) {
+            return true; // as above
+        }
+    }
+
+    private boolean exists(LogMarker marker) throws IOException {
+        Path file = files.directory().resolve(marker.fileName);
+        files.environment().coldReads().requireName(file);
+        return files.environment().disk().exists(file);
+    }
+
     /** Whether an empty segment stands in for missing first ones, which another replica may still have. */
     boolean hasLostStart() {
         return segments.first().size() == 0 && segments.count() > 1 && !areGapsAccepted
-                && offsets.logStartOffset() < segments.get(1).baseOffset();
+                && offsets.logStartOffset() < segments.get(1).baseOffset()
+                && (isGapless() || isStartMarkedLost());
     }
 
     /** Returns the damage if records are missing between a segment and the next one, or null. Blocks. */

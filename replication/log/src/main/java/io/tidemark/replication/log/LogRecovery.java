@@ -77,6 +77,7 @@ public final class LogRecovery {
     private boolean hasSnapshots;
     private boolean wasBeingTruncated;
     private boolean isMarkedGapless;
+    private boolean isMarkedLost;
     private boolean isEverythingWritten;
     private boolean isStartExact;
     private boolean hasCutWrittenBatches;
@@ -141,6 +142,7 @@ public final class LogRecovery {
         SegmentList segments = new SegmentList(found);
         if (isNew)
             createFiles(segments.active());
+        checkFirstSegment(segments);
         LeaderEpochs epochs = readEpochs(segments);
         PartitionLog log = new PartitionLog(files, segments, epochs == null ? new LeaderEpochs() : epochs,
                 config);
@@ -200,10 +202,28 @@ public final class LogRecovery {
                 "The segments of {} with offsets {} to {} are missing. They are restored if another replica has"
                         + " them; to delete them, use 'tidemark records delete'",
                 files.directory(), start, found - 1);
+        markLostStart();
         Segment empty = new Segment(files, start, 0);
         empty.openLog(true).file().force();
         disk.syncDirectory(files.directory());
         segments.insert(empty);
+    }
+
+    private void markLostStart() throws IOException {
+        LogMarker.LOST_START.set(disk, files.directory());
+        disk.syncDirectory(files.directory());
+    }
+
+    /** A cleaner empties a segment together with its indexes, so entries show that another program has truncated it. */
+    private void checkFirstSegment(SegmentList segments) throws IOException {
+        Segment first = segments.first();
+        if (first.size() > 0 && isMarkedLost)
+            LogMarker.LOST_START.clear(disk, files.directory());
+        if (first.size() > 0 || isMarkedLost || segments.count() == 1)
+            return;
+        Path index = files.path(first.baseOffset(), SegmentFiles.TIME_INDEX);
+        if (disk.exists(index) && disk.size(index) > 0)
+            markLostStart();
     }
 
     private void finish(LogParts parts, long end, boolean isNew) throws IOException {
@@ -275,6 +295,7 @@ public final class LogRecovery {
         }
         wasBeingTruncated = names.contains(LogMarker.TRUNCATING.fileName);
         isMarkedGapless = names.contains(LogMarker.GAPLESS.fileName);
+        isMarkedLost = names.contains(LogMarker.LOST_START.fileName);
         deletedBelow = DeletionMarker.offsetIn(names);
         for (String name : names) classify(name, logs);
         List<Segment> segments = new ArrayList<>(logs.size() + 1);
@@ -341,6 +362,8 @@ public final class LogRecovery {
      * Recovers from the segment on that ends at the recovery point: if it was closed later, its indexes may be torn.
      */
     private long recover(LogParts parts, boolean epochsAreKnown) throws IOException {
+        if (!epochsAreKnown && checkpointedOffsets.cleanedUpTo() > 0)
+            parts.integrity().copyGap(); // the rebuilt epochs are as inexact as those of a copy
         int from = epochsAreKnown
                 ? Math.max(0, parts.segments().floor(checkpointedOffsets.recoveryPoint() - 1))
                 : 0;

@@ -14,6 +14,7 @@ import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,6 +144,11 @@ public final class LogRestoration {
                 return expected(i);
         }
         return null;
+    }
+
+    /** Returns all segments, in ascending order. */
+    public List<Expected> all() {
+        return IntStream.range(0, segments.count()).mapToObj(this::expected).toList();
     }
 
     /** Returns the segment with a damage, or null if the log no longer has it. */

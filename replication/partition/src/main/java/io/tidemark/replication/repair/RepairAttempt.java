@@ -15,11 +15,10 @@ import io.tidemark.replication.record.DamagedLogException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,9 +36,6 @@ import org.slf4j.LoggerFactory;
 final class RepairAttempt {
     private static final Logger LOG = LoggerFactory.getLogger(RepairAttempt.class);
 
-    /** The size of a response in bytes. */
-    private static final int REQUEST_BYTES = 1 << 20;
-
     /** The free space in bytes that a rebuild leaves on the disk: a full disk takes all of its logs offline. */
     private static final long SPARE_BYTES = 64L << 20;
 
@@ -51,7 +47,7 @@ final class RepairAttempt {
     private final DamagedPlace place;
     private final BooleanSupplier mayLog;
     private final Consumer<RepairOutcome> onEnd;
-    private final Set<Integer> excluded = new HashSet<>();
+    private final CopyRequests copies;
     private final ByteBuffer window = ByteBuffer.allocate(BatchScanner.WHOLE_WINDOW_BYTES);
     private boolean working;
     private boolean isOver;
@@ -73,6 +69,7 @@ final class RepairAttempt {
         this.place = place;
         this.mayLog = mayLog;
         this.onEnd = onEnd;
+        this.copies = new CopyRequests(replica, this::fetch, this::onIo);
     }
 
     /** Stops; {@code then} runs once no thread uses the log, and the end is not reported. */
@@ -97,11 +94,12 @@ final class RepairAttempt {
         if (isHoldingSegments)
             new LogRestoration(log).endRepair();
         isHoldingSegments = false;
-        if (openPatch == null && openRebuild == null) {
+        if (openPatch == null && openRebuild == null && !copies.isOpen()) {
             then.run();
             return;
         }
         replica.onIo(() -> {
+            copies.close();
             if (openPatch != null)
                 openPatch.close();
             if (openRebuild != null)
@@ -209,37 +207,43 @@ final class RepairAttempt {
     // ---- the batches
 
     private void request(SegmentPatch now) {
-        request(now.nextOffset(), now.endOffset(), batches -> {
+        request(now.nextOffset(), now.endOffset(), now::recognizes, batches -> {
             SegmentPatch.Result[] result = {SegmentPatch.Result.BAD_COPY};
             onIo(() -> result[0] = now.accept(batches.records(), batches.endOffset()),
                     () -> onAccepted(now, result[0], batches.brokerId()));
         });
     }
 
-    private void request(long nextOffset, long endOffset, Consumer<RepairResponse.Batches> accept) {
+    private void request(long nextOffset, long endOffset, Predicate<ByteBuffer> isOwn,
+            Consumer<RepairResponse.Batches> accept) {
         long firstOffset = expected == null ? nextOffset : expected.firstNeeded(nextOffset);
         if (firstOffset >= endOffset) {
             end(RepairOutcome.INTACT);
             return;
         }
+        copies.request(firstOffset, endOffset, isOwn, response -> {
+            switch (response) {
+                case RepairResponse.Batches batches -> accept.accept(batches);
+                case RepairResponse.NoCopy _ -> onNoCopy();
+                case RepairResponse.Unavailable _ -> end(RepairOutcome.UNAVAILABLE);
+            }
+        });
+    }
+
+    private void fetch(RepairRequest request, Consumer<RepairResponse> then) {
         boolean[] isAnswered = {false};
-        source.fetch(new RepairRequest(replica.partition(), firstOffset, endOffset, REQUEST_BYTES,
-                excluded), response -> {
-                    if (isAnswered[0] || isOver)
-                        return;
-                    isAnswered[0] = true;
-                    switch (response) {
-                        case RepairResponse.Batches batches -> accept.accept(batches);
-                        case RepairResponse.NoCopy _ -> onNoCopy();
-                        case RepairResponse.Unavailable _ -> end(RepairOutcome.UNAVAILABLE);
-                    }
-                });
+        source.fetch(request, response -> {
+            if (isAnswered[0] || isOver)
+                return;
+            isAnswered[0] = true;
+            then.accept(response);
+        });
     }
 
     /** Records that no replica has are not missed, unless there are damaged bytes in their place. */
     private void onNoCopy() {
         DamagedRange range = place.range;
-        if (range == null || !range.isGap() || !place.isLastTry()) {
+        if (range == null || !range.isGap() || !place.isLastTry() || copies.hasRefused()) {
             end(RepairOutcome.NO_COPY);
             return;
         }
@@ -256,7 +260,7 @@ final class RepairAttempt {
         switch (result) {
             case INCOMPLETE -> request(now);
             case BAD_COPY, NOTHING_MISSING -> {
-                excluded.add(brokerId);
+                copies.exclude(brokerId);
                 request(now);
             }
             case RESTORED -> onLog(() -> restored(now.hasTransactions(), brokerId));
@@ -336,11 +340,11 @@ final class RepairAttempt {
     private void step(SegmentRebuild now, DamagedRange left, int brokerId) {
         switch (now.stage()) {
             case COPYING, COMMITTING, DELETING, SYNCING -> onIo(now::onIo, () -> step(now, left, brokerId));
-            case REQUESTING -> request(now.nextOffset(), now.endOffset(), batches -> {
+            case REQUESTING -> request(now.nextOffset(), now.endOffset(), _ -> false, batches -> {
                 SegmentPatch.Result[] result = {SegmentPatch.Result.BAD_COPY};
                 onIo(() -> result[0] = now.accept(batches.records(), batches.endOffset()), () -> {
                     if (result[0] == SegmentPatch.Result.BAD_COPY)
-                        excluded.add(batches.brokerId());
+                        copies.exclude(batches.brokerId());
                     if (result[0] == SegmentPatch.Result.OTHER_SIZE)
                         end(RepairOutcome.NO_COPY);
                     else

@@ -73,6 +73,34 @@ public final class SegmentPatch implements AutoCloseable {
     }
 
     /**
+     * Returns whether batches are those that the rest of the range had: they fill it, and each one still finds its
+     * checksum or the bytes that this covers in its place.
+     */
+    boolean recognizes(ByteBuffer records) {
+        if (records.remaining() != range.endPosition() - position)
+            return false;
+        try {
+            ByteBuffer own = ByteBuffer.allocate(records.remaining());
+            ByteBuffer copy = records.slice();
+            if (open().read(own, position) < own.capacity())
+                return false;
+            int checksumAt = RecordBatch.ATTRIBUTES_AT - Integer.BYTES;
+            for (int at = 0; at < copy.limit(); at += batch.sizeInBytes()) {
+                if (!isWholeAt(copy, at) || batch.sizeInBytes() < RecordBatch.HEADER_BYTES)
+                    return false;
+                int from = at + RecordBatch.ATTRIBUTES_AT;
+                int size = batch.sizeInBytes() - RecordBatch.ATTRIBUTES_AT;
+                if (own.getInt(at + checksumAt) != batch.storedCrc()
+                        && !own.slice(from, size).equals(copy.slice(from, size)))
+                    return false;
+            }
+            return true;
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /**
      * Writes the batches of a response.
      *
      * @param endOffset as in {@link RepairResponse.Batches}

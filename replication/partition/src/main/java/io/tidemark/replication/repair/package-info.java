@@ -12,7 +12,7 @@
  * <p><b>Structure.</b> A {@link io.tidemark.replication.repair.SegmentScan} reads a segment and determines the {@link
  * io.tidemark.replication.repair.DamagedRange}. A {@link io.tidemark.replication.repair.SegmentPatch} writes the
  * missing batches in place; where they do not fit, a {@link io.tidemark.replication.repair.SegmentRebuild} writes a new
- * segment.
+ * segment. In a compacted log a {@link io.tidemark.replication.repair.CopyReview} checks the batches first.
  *
  * <p><b>Ports.</b> The broker implements {@link io.tidemark.replication.repair.RepairSource}, which requests batches
  * from other replicas, and {@link io.tidemark.replication.repair.DamageListener}; a simulation has its own. The replica

@@ -321,7 +321,7 @@ public final class Segment {
         verification = null;
         recent = null;
         emptied = null;
-        SegmentRepair.readTail(this);
+        SegmentRepair.readTailOrRebuild(this); // a repair may have written batches of other sizes
     }
 
     /** Applies a truncation of the file to {@code position}; the caller sets the timestamps. */

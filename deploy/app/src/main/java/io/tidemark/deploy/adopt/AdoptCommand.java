@@ -59,7 +59,10 @@ public final class AdoptCommand extends FileCommand {
                 throw new CommandException(ZooKeeperFile.EXPLANATION);
             if (isDryRun && !isUndo)
                 new LoginChecks(loaded.config()).run();
-            Adoption adoption = new Adoption(OsDisk.INSTANCE, loaded.config());
+            Adoption adoption = new Adoption(OsDisk.INSTANCE, loaded.config(), line -> {
+                err().println(line);
+                err().flush();
+            });
             if (isUndo)
                 undo(adoption);
             else if (isJson)

@@ -14,12 +14,18 @@ import io.tidemark.replication.directory.KafkaLogs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of an adoption on one node. Each checks everything before it changes anything, and can be repeated. */
-record Adoption(Disk disk, NodeConfig config) {
+/**
+ * The steps of an adoption on one node. Each checks everything before it changes anything, and can be repeated.
+ *
+ * @param progress gets lines for the operator while the logs are scanned
+ */
+record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
     private static final int KAFKAS_MIN_INSYNC_REPLICAS = 1;
+    private static final long PROGRESS_BYTES = 1L << 30;
 
     /** Checks what one node can know. Takes no lock, so Kafka may be running. */
     AdoptionResult check() throws IOException, CorruptStateFileException, CommandException {
@@ -96,6 +102,10 @@ record Adoption(Disk disk, NodeConfig config) {
         List<String> problems = new ArrayList<>(AdoptionRules.problems(report.image(), config));
         for (KafkaLogs logs : directories.logs())
             problems.addAll(logs.problems());
+        if (!directories.arePrepared()) {
+            for (KafkaLogs logs : directories.logs())
+                problems.addAll(logs.scan(PROGRESS_BYTES, progress));
+        }
         AdoptionRules.requireNone(problems);
         return report;
     }

@@ -39,12 +39,18 @@ record AdoptionPlan(String id, ClusterImage image) {
                 replay.replay(
                         MetadataRecord.newBuilder().setBrokerRegistered(each.getBrokerRegistered().toBuilder()
                                 .setFenced(true).clearFeatures().addAllFeatures(KnownFeatures.ALL)).build());
-            else if (!each.hasBrokerRegistered() && !each.hasFeatureLevelChanged())
+            else if (!each.hasBrokerRegistered() && !each.hasFeatureLevelChanged() && !isRemovedConfig(each))
                 replay.replay(each);
         }
         formation(reports).forEach(each -> replay.replay(each.build()));
         ClusterImage image = replay.finish(FirstSnapshot.END_OFFSET).after();
         return new AdoptionPlan(digest(reports.source().quorum(), image), image);
+    }
+
+    /** {@link KafkaSettings} makes a record for each key. */
+    private static boolean isRemovedConfig(MetadataRecord record) {
+        return record.hasConfigChanged() && record.getConfigChanged().getEntriesList().stream()
+                .allMatch(each -> AdoptionRules.isRemoved(each.getKey()));
     }
 
     private static List<MetadataRecord.Builder> formation(ClusterReports reports) throws CommandException {

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +38,9 @@ final class AdoptionRules {
     private static final int KAFKA_4_4 = 33;
     /** Features of Kafka that are always on here. */
     private static final Set<String> BUILT_IN = Set.of("kraft.version", "eligible.leader.replicas.version");
+    /** Dynamic configs of topics, and with the prefix of brokers, that Kafka 4 ignores and cannot delete. */
+    private static final Pattern REMOVED_CONFIGS = Pattern.compile(
+            "(log\\.)?message\\.(format\\.version|downconversion\\.enable|timestamp\\.difference\\.max\\.ms)");
     private static final int MAX_NAMED_PROBLEMS = 20;
 
     private final ClusterImage kafka;
@@ -74,7 +79,26 @@ final class AdoptionRules {
             warnings.add(
                     "The cluster has SCRAM users. Kafka 3.9 accepts SCRAM logins of librdkafka before 2.6.1"
                             + " (also in kcat and confluent-kafka), but Tidemark and Kafka 4 do not: update such clients first.");
+        Map<String, List<ConfigResource>> removed = new TreeMap<>();
+        kafka.configs().byResource().forEach((resource, set) -> set.values().keySet().stream()
+                .filter(AdoptionRules::isRemoved)
+                .forEach(key -> removed.computeIfAbsent(key, _ -> new ArrayList<>()).add(resource)));
+        removed.forEach((key, resources) -> warnings.add(droppedNotice(key, resources)));
         return warnings;
+    }
+
+    /** Whether Kafka 4 has removed a config, so that the adoption drops it. */
+    static boolean isRemoved(String key) {
+        return REMOVED_CONFIGS.matcher(key).matches();
+    }
+
+    private static String droppedNotice(String key, List<ConfigResource> resources) {
+        return "The config %s of %s%s is dropped, since Kafka 4 has removed it.%s".formatted(key,
+                Printable.of(resources.getFirst().toString()),
+                resources.size() > 1 ? " and " + (resources.size() - 1) + " more" : "",
+                key.contains("timestamp")
+                        ? " To keep the limit, set message.timestamp.before.max.ms and message.timestamp.after.max.ms."
+                        : "");
     }
 
     static void requireNone(List<String> problems) throws CommandException {
@@ -108,6 +132,8 @@ final class AdoptionRules {
     }
 
     private void checkConfig(ConfigResource resource, String name, String value) {
+        if (isRemoved(name))
+            return;
         DynamicConfigKeys keys = DynamicConfigKeys.valueOf(resource.type().name());
         ConfigKey<?> key = keys.find(name).orElse(null);
         Optional<String> problem = key == null ? Optional.of(keys.unknownKeyMessage(name))

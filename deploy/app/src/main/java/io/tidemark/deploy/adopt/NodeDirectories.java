@@ -27,6 +27,7 @@ final class NodeDirectories implements AutoCloseable {
     private final Disk disk;
     /** That of the metadata log is the first: Kafka cannot start without it, while it would skip any other. */
     private final List<KafkaDirectory> directories = new ArrayList<>();
+    private final List<KafkaLogs> logs = new ArrayList<>();
     private final List<Disk.Lock> locks = new ArrayList<>();
     private final Path liveLog;
     private final Path keptLog;
@@ -42,6 +43,7 @@ final class NodeDirectories implements AutoCloseable {
                 .distinct().toList()) {
             KafkaDirectory found = KafkaDirectory.read(disk, path);
             directories.add(found);
+            logs.add(new KafkaLogs(disk, path));
             if (found.nodeId() != config.nodeId() || !found.clusterId().equals(ofMetadata().clusterId()))
                 throw new CommandException(
                         "The directory %s belongs to node %d of cluster %s: correct node.id or log.dirs."
@@ -82,7 +84,12 @@ final class NodeDirectories implements AutoCloseable {
     }
 
     List<KafkaLogs> logs() {
-        return directories.stream().map(each -> new KafkaLogs(disk, each.path())).toList();
+        return logs;
+    }
+
+    /** Whether all directories have passed {@link #prepare}, so that their logs have been scanned and are unchanged. */
+    boolean arePrepared() {
+        return directories.stream().noneMatch(each -> each.stage() == Stage.UNTOUCHED);
     }
 
     Path kafkaLog() throws IOException {
@@ -108,6 +115,8 @@ final class NodeDirectories implements AutoCloseable {
 
     /** Shuts both programs out. What a killed Kafka has left in the page cache is flushed, since reports count on it. */
     void prepare() throws IOException, CorruptStateFileException {
+        for (KafkaLogs each : logs)
+            each.markGaps();
         for (KafkaDirectory each : directories) {
             each.enter(Stage.PREPARED);
             disk.syncFileSystem(each.path());
@@ -131,6 +140,8 @@ final class NodeDirectories implements AutoCloseable {
 
     void undo() throws IOException, CorruptStateFileException {
         prepare();
+        for (KafkaLogs each : logs)
+            each.unmarkGaps();
         if (disk.exists(keptLog)) {
             delete(liveLog);
             disk.syncDirectory(ofMetadata().path());

@@ -27,6 +27,7 @@ import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.KafkaDirectories;
 import io.tidemark.replication.directory.KafkaDirectory;
+import io.tidemark.replication.directory.KafkaLogs;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
@@ -38,6 +39,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -210,8 +212,7 @@ class AdoptionTest {
                 arguments("remote storage", new KafkaHistory().config("remote.storage.enable", "true")),
                 arguments("first broker that starts",
                         new KafkaHistory().config("unclean.leader.election.enable", "true")),
-                arguments("message.format.version",
-                        new KafkaHistory().config("message.format.version", "3.0")),
+                arguments("message.colour", new KafkaHistory().config("message.colour", "red")),
                 arguments("segment.bytes", new KafkaHistory().config("segment.bytes", "14")),
                 arguments("192.0.2.0/24", new KafkaHistory().acl(1, "192.0.2.0/24")));
     }
@@ -236,6 +237,80 @@ class AdoptionTest {
         assertRefused(() -> one.adoption().prepare(reports), "unfinished compaction");
         for (String reason : List.of("being moved", "before Kafka 0.11"))
             assertRefused(one.adoption()::check, reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"message.format.version", "message.downconversion.enable",
+        "message.timestamp.difference.max.ms"})
+    void aConfigThatKafka4HasRemovedIsDroppedWithANotice(String key) throws Exception {
+        one.setMetadata(new KafkaHistory().config(key, "3").config("retention.ms", "2"));
+        assertThat(one.adoption().check().warnings()).singleElement().asString().contains(key, "orders");
+        assertThat(adoptAll().configs().of(ConfigResource.topic("orders")).values())
+                .containsOnlyKeys("retention.ms");
+    }
+
+    private static ByteBuffer batch(long offset, int epoch) {
+        return MemoryRecords.withRecords(offset, Compression.NONE, epoch, new SimpleRecord(new byte[1]))
+                .buffer();
+    }
+
+    private void setSegment(long baseOffset, ByteBuffer... batches) throws IOException {
+        ByteBuffer all = ByteBuffer.allocate(1_000);
+        Stream.of(batches).forEach(all::put);
+        new AtomicFile(one.disk, ORDERS.resolve("%020d.log".formatted(baseOffset))).write(all.flip());
+    }
+
+    static Stream<Arguments> unreadable() {
+        ByteBuffer old = MemoryRecords.withRecords((byte) 1, 11L, Compression.NONE, TimestampType.CREATE_TIME,
+                new SimpleRecord(new byte[1])).buffer();
+        return Stream.of(arguments("before Kafka 0.11 at offset 11", old),
+                arguments("go back at offset 11", batch(11, 3)),
+                arguments("go back at offset 10", batch(10, 4)),
+                arguments("contradict its leader-epoch-checkpoint", batch(11, 57)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("unreadable")
+    void aBatchInsideALogThatWouldCountAsDamageIsRefused(String reason, ByteBuffer batch) throws Exception {
+        setSegment(10, batch(10, 4), batch);
+        assertRefused(one.adoption()::check, reason);
+        assertRefused(() -> one.adoption().prepare(reports), reason);
+    }
+
+    @Test
+    void restoredSegmentsWithoutLaterRecordsAreRefused() throws Exception {
+        one.setRecords(57, 10);
+        one.write(ORDERS.resolve("leader-epoch-checkpoint"), "0\n1\n4 10\n");
+        assertRefused(one.adoption()::check, "leader epoch 57");
+    }
+
+    @Test
+    void deletedEpochsAndAPreallocatedEndAreAccepted() throws Exception {
+        setSegment(0, batch(0, -1), batch(1, 2), batch(2, 4), batch(3, 4), ByteBuffer.allocate(200));
+        one.write(ORDERS.resolve("leader-epoch-checkpoint"), "0\n1\n4 3\n");
+        one.adoption().prepare(reports);
+        assertThat(one.files()).doesNotContainKey(ORDERS.resolve("copied-gaps"));
+        assertThat(one.progress).as("small logs need no progress").isEmpty();
+    }
+
+    @Test
+    void theScanReportsItsProgress() throws Exception {
+        assertThat(new KafkaLogs(one.disk, DIRECTORIES.getLast()).scan(100, one.progress::add)).isEmpty();
+        assertThat(one.progress).containsExactly("Checked 0 MiB, up to log 1 of 1 in /data/2");
+    }
+
+    @Test
+    void theGapsOfKafkasCleanerAreMarkedUntilTheAdoptionIsUndone() throws Exception {
+        setSegment(0);
+        setSegment(9, batch(9, 4));
+        assertRefused(() -> one.adoption().prepare(reports), "before it had flushed the gap at offset 0");
+
+        one.write(Path.of("/data/2/cleaner-offset-checkpoint"), "0\n1\norders 0 9\n");
+        Map<Path, ByteBuffer> original = one.files();
+        adoptAll();
+        assertThat(one.files()).containsKey(ORDERS.resolve("copied-gaps"));
+        one.adoption().undo(false);
+        assertThat(one.files()).isEqualTo(original);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ final class StoppedKafkaNode {
     static final String SEGMENT = "00000000000000000000.log";
 
     final SimulatedDisk disk;
+    final List<String> progress = new ArrayList<>();
     private final int id;
     String settings = "";
 
@@ -71,7 +73,7 @@ final class StoppedKafkaNode {
                         node.id=%d
                         log.dirs=/data/1,/data/2
                         controller.quorum.voters=1@one.invalid:9093,2@two.invalid:9093,3@three.invalid:9093
-                        """.formatted(id) + settings)).config());
+                        """.formatted(id) + settings)).config(), progress::add);
     }
 
     ClusterImage firstImage() throws Exception {

@@ -4,10 +4,10 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.record.BatchScanner;
-import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
-/** Finds out how far the partitions in a log directory of Apache Kafka reach. Only reads; blocks; not thread-safe. */
+/** Finds out how far the partitions in a log directory of Apache Kafka reach, and whether a node can serve them. Blocks; not thread-safe. */
 public final class KafkaLogs {
     /**
      * The end of a replica.
@@ -31,6 +33,10 @@ public final class KafkaLogs {
      */
     public record End(Uuid topicId, int partition, int lastEpoch, long endOffset) {}
 
+    /** Small, so that most of a large batch is skipped. */
+    private static final int HEADER_WINDOW_BYTES = 16 << 10;
+
+    private final List<Path> compacted = new ArrayList<>();
     private final Disk disk;
     private final Path path;
     private final ByteBuffer window = ByteBuffer.allocate(BatchScanner.WHOLE_WINDOW_BYTES);
@@ -51,13 +57,51 @@ public final class KafkaLogs {
         }
         for (PartitionDirectoryName copy : directories(PartitionDirectoryName.Role.FUTURE))
             problems.add(copy.topicPartition() + " is being moved to " + path + ": let Kafka complete that.");
-        for (PartitionDirectoryName name : directories(PartitionDirectoryName.Role.LOG)) {
-            Path log = path.resolve(name.toString());
-            if (hasOldFormat(log))
-                problems.add(log
-                        + " has records in a format from before Kafka 0.11: delete them, or copy them to a new topic.");
+        return problems;
+    }
+
+    /**
+     * Reads all batch headers, and returns a sentence for each log that a node could not serve. Kafka may be running.
+     *
+     * @param progress gets a line whenever segments of {@code stepBytes} have been passed
+     */
+    public List<String> scan(long stepBytes, Consumer<String> progress)
+            throws IOException, CorruptStateFileException {
+        List<String> problems = new ArrayList<>();
+        List<PartitionDirectoryName> names = directories(PartitionDirectoryName.Role.LOG);
+        ByteBuffer headers = ByteBuffer.allocate(HEADER_WINDOW_BYTES);
+        long[] bytes = {0};
+        for (int i = 0; i < names.size(); i++) {
+            Path log = path.resolve(names.get(i).toString());
+            String place = "log " + (i + 1) + " of " + names.size() + " in " + path;
+            KafkaLogScan scan = new KafkaLogScan(disk, log, headers);
+            try {
+                Optional.ofNullable(scan.findProblem(size -> {
+                    if ((bytes[0] + size) / stepBytes > bytes[0] / stepBytes)
+                        progress.accept("Checked " + ((bytes[0] + size) >> 20) + " MiB, up to " + place);
+                    bytes[0] += size;
+                })).ifPresent(problems::add);
+            } catch (NoSuchFileException deletedByKafka) {
+                continue;
+            }
+            if (scan.isCompacted())
+                compacted.add(log);
         }
         return problems;
+    }
+
+    /** Marks the logs in which {@link #scan} has found a cleaner's gaps, since their topics may no longer be compacted. */
+    public void markGaps() throws IOException {
+        for (Path log : compacted)
+            LogMarker.COPIED_GAPS.set(disk, log);
+        if (!compacted.isEmpty())
+            disk.syncFileSystem(path);
+    }
+
+    /** Deletes the marks of {@link #markGaps}. */
+    public void unmarkGaps() throws IOException {
+        for (PartitionDirectoryName name : directories(PartitionDirectoryName.Role.LOG))
+            LogMarker.COPIED_GAPS.clear(disk, path.resolve(name.toString()));
     }
 
     private static boolean isLog(String name) {
@@ -66,24 +110,13 @@ public final class KafkaLogs {
                 && !name.equals(LogDirectoryLoader.METADATA_DIRECTORY);
     }
 
-    private boolean hasOldFormat(Path log) throws IOException {
-        for (Path segment : segments(disk, log).values()) {
-            try (DiskFile file = disk.open(segment, Disk.Mode.READ)) {
-                if (file.read(window.clear().limit(RecordBatch.MAGIC_AT + 1), 0) > RecordBatch.MAGIC_AT)
-                    return window.getInt(RecordBatch.LENGTH_AT) > 0
-                            && window.get(RecordBatch.MAGIC_AT) < RecordBatch.MAGIC;
-            } catch (NoSuchFileException deletedByKafka) {
-                // The next segment is the first one now.
-            }
-        }
-        return false;
-    }
-
     /** Returns the ends, sorted by the logs' names. After an unclean shutdown it reads all that was not flushed. */
     public List<End> ends() throws IOException, CorruptStateFileException {
         boolean wasClean = CleanShutdownMarker.read(disk, path) != null;
         Map<TopicPartition, Long> flushed = OffsetCheckpoint.readOrEmpty(disk,
                 path.resolve(OffsetCheckpoint.RECOVERY_POINTS));
+        Map<TopicPartition, Long> cleaned = OffsetCheckpoint.readOrEmpty(disk,
+                path.resolve(OffsetCheckpoint.CLEANED_OFFSETS));
         List<End> ends = new ArrayList<>();
         for (PartitionDirectoryName name : directories(PartitionDirectoryName.Role.LOG)) {
             Path log = path.resolve(name.toString());
@@ -94,18 +127,26 @@ public final class KafkaLogs {
                 throw new CorruptStateFileException(log,
                         "it has an unfinished compaction; start Kafka to complete it");
             long recoveryPoint = flushed.getOrDefault(name.topicPartition(), 0L);
-            long end = wasClean && recoveryPoint > 0 ? recoveryPoint : recoveredEnd(log, recoveryPoint);
+            long end = wasClean && recoveryPoint > 0 ? recoveryPoint
+                    : recoveredEnd(log, recoveryPoint, cleaned.getOrDefault(name.topicPartition(), 0L));
             ends.add(new End(topic.topicId(), name.topicPartition().partition(),
                     LeaderEpochs.read(disk, log).epochFor(end - 1), end));
         }
         return ends;
     }
 
-    private long recoveredEnd(Path log, long recoveryPoint) throws IOException {
+    /** A recovery takes a gap between unflushed segments for a lost write, and would delete the later ones. */
+    private long recoveredEnd(Path log, long recoveryPoint, long cleanedUpTo)
+            throws IOException, CorruptStateFileException {
         NavigableMap<Long, Path> segments = segments(disk, log);
-        long end = 0;
+        long end = -1;
         for (var segment : segments.tailMap(Objects.requireNonNullElse(segments.floorKey(recoveryPoint), 0L))
                 .entrySet()) {
+            if (end >= Math.max(recoveryPoint, cleanedUpTo) && segment.getKey() > end)
+                throw new CorruptStateFileException(log,
+                        "Kafka was killed before it had flushed the gap at offset "
+                                + end
+                                + "; start Kafka again, and stop this node in order, before the others");
             try (DiskFile file = disk.open(segment.getValue(), Disk.Mode.READ)) {
                 BatchScanner scanner = BatchScanner.ofBatches(file, Math.toIntExact(file.size()), window);
                 for (end = segment.getKey(); scanner.peek() == BatchScanner.Found.BATCH; scanner.advance())
@@ -114,7 +155,7 @@ public final class KafkaLogs {
                     break;
             }
         }
-        return end;
+        return Math.max(0, end);
     }
 
     /** Lists the segment files of a log by their base offsets. */

@@ -1,5 +1,7 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.log.EpochGaps;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.TimestampLookup;
 import io.tidemark.replication.partition.PartitionRole.Offline;
@@ -32,6 +34,22 @@ final class OffsetQueries {
         return new FoundEpochEnd(error,
                 role instanceof Leader leader ? leader.endOffsetForEpoch(leaderEpoch)
                         : log.endOffsetForEpoch(leaderEpoch));
+    }
+
+    /** Moves an epoch's end behind the gap that follows it, see {@link EpochGaps}. */
+    static FoundEpochEnd afterGap(LocalReplica local, FoundEpochEnd found) {
+        if (found.error() != Errors.NONE)
+            return found;
+        PartitionLog log = local.log();
+        try {
+            Long end = local.writes().isBlocked() ? null
+                    : log.attempt(local.pendingReader("ends of epochs", true),
+                            () -> new EpochGaps(log).latestEnd(found.end().endOffset()));
+            return end == null ? FoundEpochEnd.failed(Errors.OFFSET_NOT_AVAILABLE)
+                    : new FoundEpochEnd(Errors.NONE, new EpochEndOffset(found.end().leaderEpoch(), end));
+        } catch (DamagedLogException e) {
+            return local.awaitRepair(e.damage()) ? FoundEpochEnd.failed(Errors.OFFSET_NOT_AVAILABLE) : found;
+        }
     }
 
     static FoundOffset find(LocalReplica local, PartitionRole role, OffsetQuery query) {

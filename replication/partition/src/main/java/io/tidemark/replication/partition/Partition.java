@@ -336,6 +336,17 @@ public final class Partition {
                 FoundEpochEnd::failed);
     }
 
+    /**
+     * As {@link #findEpochEnd}, for a consumer: where compaction has left the end open, it is the latest possible one.
+     * The error is OFFSET_NOT_AVAILABLE while that is being read from the disk.
+     */
+    public FoundEpochEnd findLatestEpochEnd(int currentLeaderEpoch, int leaderEpoch) {
+        FoundEpochEnd earliest = findEpochEnd(currentLeaderEpoch, leaderEpoch);
+        if (earliest.error() == Errors.NONE && jobs.isLogHeld())
+            return FoundEpochEnd.failed(Errors.OFFSET_NOT_AVAILABLE);
+        return role.serve(_ -> OffsetQueries.afterGap(local, earliest), FoundEpochEnd::failed);
+    }
+
     // ---- deleting records
 
     /** Deletes the records below {@code offset}, or with -1 below the high watermark, on all replicas. */

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -155,6 +156,23 @@ class PartitionReadsTest {
         assertThat(find(OffsetQuery.EARLIEST, false).error()).isEqualTo(Errors.NONE);
         it.followerFetches(2, 1, 2);
         assertThat(find(OffsetQuery.LATEST, false)).isEqualTo(FoundOffset.of(-1, 1, 2));
+    }
+
+    @Test
+    void forConsumersAnEpochEndsAfterACopiedGapAndForFollowersBeforeIt() {
+        it.follow(2, 6);
+        it.run(() -> {
+            it.log.appendAsFollower(Batches.placed(0, 3, 5, new byte[1], new byte[1]));
+            it.log.appendAsFollower(Batches.placed(70, 5, 6, new byte[1]));
+            it.log.appendAsFollower(Batches.placed(71, 6, 6, new byte[1]));
+            it.log.write();
+        });
+        it.lead(7, 1, 2);
+
+        assertThat(it.call(() -> it.partition.findEpochEnd(7, 3)).end()).isEqualTo(new EpochEndOffset(3, 2));
+        assertThat(Stream.of(3, 4, 5, 6, 7, 8).map(
+                epoch -> it.call(() -> it.partition.findLatestEpochEnd(7, epoch)).end().endOffset()))
+                .containsExactly(70L, 70L, 71L, 72L, 72L, -1L);
     }
 
     @Test

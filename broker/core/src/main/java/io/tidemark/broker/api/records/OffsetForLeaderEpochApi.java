@@ -12,7 +12,9 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FoundEpochEnd;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -23,6 +25,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchRequest;
 
 /**
  * OffsetForLeaderEpoch (key 23), versions 2 to 4: the end offset of a leader epoch in the leader's log, by which a
@@ -31,6 +34,10 @@ import org.apache.kafka.common.protocol.Errors;
 public final class OffsetForLeaderEpochApi
         implements
             ApiHandler<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> {
+    /** A lookup that waits for the disk is repeated for about a second; after that the client repeats it. */
+    private static final int MAX_LOOKUPS = 50;
+    private static final int LOOKUP_PAUSE_MS = 20;
+
     private final AccessRule<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> ofConsumers = NamedResourcesRule
             .topics(AclOperation.DESCRIBE,
                     new Requested<>(OffsetForLeaderEpochRequestData::topics, OffsetForLeaderTopic::topic),
@@ -89,11 +96,27 @@ public final class OffsetForLeaderEpochApi
                     queries.add(target, each, result);
             }
         }
-        queries.run(replicas,
-                (partition, requested, callback) -> callback.accept(
-                        partition.findEpochEnd(requested.currentLeaderEpoch(), requested.leaderEpoch())),
+        // Version 2 has no replica id, and reads as the debugging consumer's.
+        boolean isConsumer = request.body().replicaId() == FetchRequest.CONSUMER_REPLICA_ID
+                || request.body().replicaId() == FetchRequest.DEBUGGING_CONSUMER_ID;
+        queries.<FoundEpochEnd>run(replicas,
+                (partition, requested, callback) -> find(partition, requested, isConsumer, MAX_LOOKUPS,
+                        callback),
                 error -> new FoundEpochEnd(error, EpochEndOffset.UNDEFINED), OffsetForLeaderEpochApi::fill,
                 () -> responder.respond(response));
+    }
+
+    private void find(Partition partition, OffsetForLeaderPartition query, boolean isConsumer,
+            int lookupsLeft,
+            Consumer<FoundEpochEnd> callback) {
+        FoundEpochEnd found = isConsumer
+                ? partition.findLatestEpochEnd(query.currentLeaderEpoch(), query.leaderEpoch())
+                : partition.findEpochEnd(query.currentLeaderEpoch(), query.leaderEpoch());
+        if (found.error() == Errors.OFFSET_NOT_AVAILABLE && lookupsLeft > 1)
+            replicas.of(partition.id().topicPartition()).shard().schedule(LOOKUP_PAUSE_MS,
+                    () -> find(partition, query, isConsumer, lookupsLeft - 1, callback));
+        else
+            callback.accept(found);
     }
 
     private static OffsetForLeaderEpochResponseData.EpochEndOffset unknown(int partition) {

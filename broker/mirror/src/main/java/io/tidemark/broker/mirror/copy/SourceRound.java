@@ -27,6 +27,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchRequest;
 
 /** One request for several sessions: builds it, and gives each session its part of the response. Owned by the shard. */
 final class SourceRound {
@@ -49,7 +50,10 @@ final class SourceRound {
         return byTopic.isEmpty();
     }
 
-    /** Sends OffsetForLeaderEpoch, if the source has it. */
+    /**
+     * Sends OffsetForLeaderEpoch, if the source has it. Kafka ignores the replica id. Tidemark would give a consumer the
+     * latest possible end of an epoch, which may hide a divergence.
+     */
     void findEpochEnds(SourceConnection connection, Runnable done) {
         if (!connection.supports(SourceApi.OFFSET_FOR_LEADER_EPOCH)) {
             byTopic.values()
@@ -58,7 +62,7 @@ final class SourceRound {
             return;
         }
         OffsetForLeaderEpochRequestData request = new OffsetForLeaderEpochRequestData()
-                .setReplicaId(CONSUMER);
+                .setReplicaId(FetchRequest.FUTURE_LOCAL_REPLICA_ID);
         byTopic.forEach((topic, sessions) -> request.topics().add(new OffsetForLeaderTopic().setTopic(topic)
                 .setPartitions(sessions.stream().map(each -> new OffsetForLeaderPartition()
                         .setPartition(each.partition().partition())

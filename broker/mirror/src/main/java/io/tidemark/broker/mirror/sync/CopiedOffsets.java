@@ -77,6 +77,32 @@ record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePart
         return new CopiedOffsets(group, clamped);
     }
 
+    /** Returns the epochs of the offsets that are beyond these ends, or whose end is not among them. */
+    List<EpochEndQuery> epochsNotWithin(Map<EpochEndQuery, Long> ends) {
+        List<EpochEndQuery> queries = new ArrayList<>();
+        offsets.forEach((partition, offset) -> {
+            EpochEndQuery query = new EpochEndQuery(partition, offset.committedLeaderEpoch());
+            if (query.leaderEpoch() >= 0 && ends.getOrDefault(query, -1L) < offset.committedOffset())
+                queries.add(query);
+        });
+        return queries;
+    }
+
+    /**
+     * Removes the epochs by which a consumer would find a truncation here, but not at the source. The copy has other
+     * epochs than the source where those of the source's batches do not ascend.
+     */
+    CopiedOffsets withValidEpochs(Map<EpochEndQuery, Long> endsHere, Map<EpochEndQuery, Long> endsAtSource) {
+        Map<TopicIdPartition, OffsetFetchResponsePartition> valid = new LinkedHashMap<>(offsets);
+        for (EpochEndQuery each : epochsNotWithin(endsHere)) {
+            long atSource = endsAtSource.getOrDefault(each, -1L);
+            valid.computeIfPresent(each.partition(),
+                    (_, offset) -> atSource >= 0 && atSource < offset.committedOffset() ? offset
+                            : offset.duplicate().setCommittedLeaderEpoch(CommittedOffset.NO_LEADER_EPOCH));
+        }
+        return new CopiedOffsets(group, valid);
+    }
+
     /** Returns the commit of the offsets that differ in one of the tables, or were committed before {@code oldestMs}. */
     OffsetCommitRequestData toCommit(List<OffsetTable> stored, Predicate<Uuid> isReadOnly, long oldestMs) {
         Map<Uuid, OffsetCommitRequestTopic> topics = new LinkedHashMap<>();

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
@@ -30,8 +31,10 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchRequest;
 
 /** The part of a round that copies the offsets of the groups that this broker coordinates. */
 final class GroupSync {
@@ -45,6 +48,7 @@ final class GroupSync {
     private final OwnCluster here;
     private final Predicate<String> isSelected;
     private final Map<String, TopicImage> copies = new HashMap<>();
+    private final Map<TopicPartition, Integer> sourceLeaders = new HashMap<>();
 
     /** The high watermarks here that this round has read. */
     private final Map<TopicIdPartition, Long> ends = new HashMap<>();
@@ -56,6 +60,8 @@ final class GroupSync {
         here = round.here();
         isSelected = MirrorScope.matcher(round.source().mirror().getGroups());
         mirrored.forEach(each -> copies.computeIfAbsent(each.name(), image.topics()::topic));
+        mirrored.forEach(topic -> topic.partitions().forEach(each -> sourceLeaders
+                .put(new TopicPartition(topic.name(), each.partitionIndex()), each.leaderId())));
     }
 
     void run() {
@@ -167,7 +173,8 @@ final class GroupSync {
         if (!highest.isEmpty())
             ends.putAll(here.highWatermarks(highest));
         Map<String, CompletableFuture<Errors>> results = new LinkedHashMap<>();
-        groups.forEach(each -> results.put(each.group(), submit(each.clamped(ends, findings))));
+        withValidEpochs(groups.stream().map(each -> each.clamped(ends, findings)).toList())
+                .forEach(each -> results.put(each.group(), submit(each)));
         results.forEach((group, result) -> {
             Errors error = SyncFailure.await(result);
             if (error == Errors.NON_EMPTY_GROUP)
@@ -177,6 +184,22 @@ final class GroupSync {
             else if (error != Errors.NONE)
                 findings.fail("group", group, "Failed to commit its offsets here: " + error + ".");
         });
+    }
+
+    private List<CopiedOffsets> withValidEpochs(List<CopiedOffsets> groups) {
+        Map<EpochEndQuery, Long> endsHere = here.epochEnds(epochsNotWithin(groups, Map.of()));
+        Map<EpochEndQuery, Long> endsAtSource = EpochEndQuery.ask(epochsNotWithin(groups, endsHere),
+                FetchRequest.CONSUMER_REPLICA_ID,
+                each -> sourceLeaders.getOrDefault(each.topicPartition(), PartitionImage.NO_LEADER),
+                (id, request) -> round.source().broker(id).supports(ApiKeys.OFFSET_FOR_LEADER_EPOCH)
+                        ? round.source().broker(id).call(request, OffsetForLeaderEpochResponseData.class)
+                        : new OffsetForLeaderEpochResponseData());
+        return groups.stream().map(each -> each.withValidEpochs(endsHere, endsAtSource)).toList();
+    }
+
+    private static List<EpochEndQuery> epochsNotWithin(List<CopiedOffsets> groups,
+            Map<EpochEndQuery, Long> ends) {
+        return groups.stream().flatMap(each -> each.epochsNotWithin(ends).stream()).toList();
     }
 
     /** Checks for a promotion and for members in the same step that commits. */

@@ -8,6 +8,7 @@ import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorFinding;
@@ -24,9 +25,11 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchRequest;
 
 /** This cluster, as a round reads and changes it. Safe on any thread; methods with a result may block. */
 final class OwnCluster {
@@ -124,5 +127,20 @@ final class OwnCluster {
         CompletableFuture<Map<TopicIdPartition, Long>> found = new CompletableFuture<>();
         ends.find(offsets, found::complete);
         return SyncFailure.await(found);
+    }
+
+    /** Returns the earliest possible ends of epochs, without those whose leader does not answer. */
+    Map<EpochEndQuery, Long> epochEnds(List<EpochEndQuery> queries) {
+        ClusterImage image = image();
+        return EpochEndQuery.ask(queries, FetchRequest.FUTURE_LOCAL_REPLICA_ID, each -> {
+            PartitionImage partition = image.topics().partition(each.topicId(), each.partition());
+            return partition == null ? PartitionImage.NO_LEADER : partition.leader();
+        }, (id, request) -> {
+            CompletableFuture<OffsetForLeaderEpochResponseData> done = new CompletableFuture<>();
+            peers.send(id, ApiKeys.OFFSET_FOR_LEADER_EPOCH.latestVersion(false), request, PEER_TIMEOUT_MS,
+                    response -> done.complete(response instanceof OffsetForLeaderEpochResponseData ends ? ends
+                            : new OffsetForLeaderEpochResponseData()));
+            return SyncFailure.await(done);
+        });
     }
 }

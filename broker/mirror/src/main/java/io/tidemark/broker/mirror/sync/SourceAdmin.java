@@ -43,6 +43,7 @@ final class SourceAdmin implements AutoCloseable {
             Map.entry(ApiKeys.METADATA, new Range(4, 10)),
             Map.entry(ApiKeys.FETCH, new Range(4, 12)),
             Map.entry(ApiKeys.LIST_OFFSETS, new Range(2, 6)),
+            Map.entry(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new Range(3, 4)),
             Map.entry(ApiKeys.LIST_GROUPS, new Range(0, 4)),
             Map.entry(ApiKeys.OFFSET_FETCH, new Range(2, 7)),
             Map.entry(ApiKeys.DESCRIBE_CONFIGS, new Range(1, 4)),

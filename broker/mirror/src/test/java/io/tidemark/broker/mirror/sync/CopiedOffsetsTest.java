@@ -10,6 +10,7 @@ import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,30 @@ class CopiedOffsetsTest {
     void aClampedOffsetLosesItsEpochAndBlocksThePromotion() {
         assertThat(committedUpTo(Map.of(PARTITION, 9L))).containsExactly("9 -1 note");
         assertThat(findings.toList()).singleElement().matches(MirrorFinding::getBlocking);
+    }
+
+    @Test
+    void anEpochIsRemovedIfOnlyTheCopyWouldShowATruncation() {
+        assertThat(epochWithEnds(10, 10)).isEqualTo(3);
+        assertThat(epochWithEnds(0, 10)).isEqualTo(-1);
+        assertThat(epochWithEnds(9, 9)).as("the source has truncated its log").isEqualTo(3);
+    }
+
+    private int epochWithEnds(long here, long atSource) {
+        return offsets.withValidEpochs(endsFromLeader(here), endsFromLeader(atSource)).offsets().values()
+                .iterator().next().committedLeaderEpoch();
+    }
+
+    private Map<EpochEndQuery, Long> endsFromLeader(long end) {
+        return EpochEndQuery.ask(offsets.epochsNotWithin(Map.of()), -1, _ -> 1, (_, request) -> {
+            assertThat(request.topics().find("orders").partitions().getFirst().leaderEpoch()).isEqualTo(3);
+            var response = new OffsetForLeaderEpochResponseData();
+            response.topics().add(new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult()
+                    .setTopic("orders").setPartitions(
+                            List.of(new OffsetForLeaderEpochResponseData.EpochEndOffset()
+                                    .setEndOffset(end))));
+            return response;
+        });
     }
 
     @Test

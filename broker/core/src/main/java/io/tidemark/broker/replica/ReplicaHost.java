@@ -170,8 +170,10 @@ public final class ReplicaHost {
     private ReplicationLimits limits() {
         ReplicationLimits standard = ReplicationLimits.DEFAULT;
         long lagMs = dependencies.node().get(ReplicationKeys.REPLICA_LAG_TIME_MAX_MS);
-        return new ReplicationLimits(lagMs, Math.min(lagMs, standard.quickLagMs()),
-                standard.firstQuickLagMs(),
+        long quickLagMs = Math.min(lagMs, standard.quickLagMs());
+        // A shortened lag time asks for quick removals, also while the nodes warm up.
+        long firstQuickLagMs = lagMs < standard.replicaLagTimeMaxMs() ? quickLagMs : standard.firstQuickLagMs();
+        return new ReplicationLimits(lagMs, quickLagMs, firstQuickLagMs,
                 replacedAfterMs(standard.quickLagMs()), standard.isrRetryMs(), standard.ioRetryMs(),
                 standard.maxWaitingProduces(), standard.maxWaitingFetches(), standard.maxWaitingDeletes(),
                 flushCheckMs(), dependencies.shards().size());

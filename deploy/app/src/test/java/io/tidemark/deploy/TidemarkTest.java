@@ -120,7 +120,8 @@ class TidemarkTest {
 
     @Test
     void aResetWithTheOptionsOfKafkasToolNamesOurs() {
-        assertThat(run("groups", "reset", "billing", "--topic", "orders", "--to-datetime", "2026-01-31")).isEqualTo(2);
+        assertThat(run("groups", "reset", "billing", "--topic", "orders", "--to-datetime", "2026-01-31"))
+                .isEqualTo(2);
         assertThat(err.toString()).hasLineCount(1).contains("use --to TIME");
     }
 

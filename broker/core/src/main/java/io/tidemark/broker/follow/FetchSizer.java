@@ -94,7 +94,8 @@ final class FetchSizer {
         double factor = receivedBytes < size / FULL_ONE_IN ? 1
                 : Math.clamp(targetNanos() / (double) Math.max(1, nowNanos - sentNanos), 0.5, 2);
         sentNanos = nowNanos;
-        long grown = Math.max((long) (size * factor), lane == FetchLane.CATCHING_UP ? MIN_CATCHING_UP_BYTES : 0);
+        long grown = Math.max((long) (size * factor),
+                lane == FetchLane.CATCHING_UP ? MIN_CATCHING_UP_BYTES : 0);
         long wanted = Math.max(Math.min(grown, memoryBytes), (long) MIN_BYTES * lane.weight());
         size = (int) Math.min(wanted, settings.maxBytesOf(lane));
         // Clients' largest batches have just under 1 MiB, and the part of a batch that ends a response is sent again.

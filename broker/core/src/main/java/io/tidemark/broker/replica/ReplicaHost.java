@@ -172,7 +172,8 @@ public final class ReplicaHost {
         long lagMs = dependencies.node().get(ReplicationKeys.REPLICA_LAG_TIME_MAX_MS);
         long quickLagMs = Math.min(lagMs, standard.quickLagMs());
         // A shortened lag time asks for quick removals, also while the nodes warm up.
-        long firstQuickLagMs = lagMs < standard.replicaLagTimeMaxMs() ? quickLagMs : standard.firstQuickLagMs();
+        long firstQuickLagMs = lagMs < standard.replicaLagTimeMaxMs() ? quickLagMs
+                : standard.firstQuickLagMs();
         return new ReplicationLimits(lagMs, quickLagMs, firstQuickLagMs,
                 replacedAfterMs(standard.quickLagMs()), standard.isrRetryMs(), standard.ioRetryMs(),
                 standard.maxWaitingProduces(), standard.maxWaitingFetches(), standard.maxWaitingDeletes(),

@@ -61,7 +61,8 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
     @Override
     public Map<String, String> optionHints() {
         return Map.of("--to-datetime", "use --to TIME", "--to-earliest", "use --to earliest", "--to-latest",
-                "use --to latest", "--to-offset", "use --to OFFSET", "--by-duration", "use --to 2h", "--shift-by",
+                "use --to latest", "--to-offset", "use --to OFFSET", "--by-duration", "use --to 2h",
+                "--shift-by",
                 "use --shift", "--from-file", "use --file", "--execute",
                 "the command acts without it; --dry-run shows the changes first");
     }

@@ -81,12 +81,14 @@ final class QuorumFindings {
         if (!(cluster.quorum() instanceof Led led))
             return List.of();
         List<Integer> ids = cluster.nodes().stream().filter(each -> each.reported().getHasControllerRole())
-                .map(ObservedNode::id).filter(id -> led.voters().stream().noneMatch(voter -> voter.id() == id))
+                .map(ObservedNode::id)
+                .filter(id -> led.voters().stream().noneMatch(voter -> voter.id() == id))
                 .toList();
         if (ids.isEmpty())
             return List.of();
         return List.of(new HealthFinding("controllerWithoutVote", Severity.NOTICE, Subject.CLUSTER, null,
-                Wording.sentence(Wording.named("controller", ids)) + (ids.size() == 1 ? " has" : " have") + " no vote.",
+                Wording.sentence(Wording.named("controller", ids)) + (ids.size() == 1 ? " has" : " have")
+                        + " no vote.",
                 "Only " + Wording.named("voter", led.voters().stream().map(Member::id).toList())
                         + " can keep the quorum running.",
                 "Run 'tidemark quorum add --config FILE' with each node's file, or remove 'controller' from its "

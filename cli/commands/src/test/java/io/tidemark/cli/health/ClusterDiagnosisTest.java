@@ -32,7 +32,8 @@ class ClusterDiagnosisTest {
     @Test
     void aControllerWithoutAVoteIsANotice() {
         ClusterFixture cluster = new ClusterFixture()
-                .quorum(new Led(1, List.of(ClusterFixture.voter(1, 0), ClusterFixture.voter(2, 0)), List.of()));
+                .quorum(new Led(1, List.of(ClusterFixture.voter(1, 0), ClusterFixture.voter(2, 0)),
+                        List.of()));
         cluster.status(2).setHasControllerRole(true);
         assertThat(cluster.findings()).isEmpty();
 

@@ -3,6 +3,7 @@ package io.tidemark.cli.cluster;
 import io.tidemark.common.port.BoundedPool;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutorCompletionService;
@@ -41,7 +42,7 @@ final class ResponsiveServer {
         try {
             while (!pending.isEmpty()) {
                 Future<NodeStatusResult> result = results.take();
-                Node server = pending.remove(result);
+                Node server = Objects.requireNonNull(pending.remove(result));
                 if (result.state() == Future.State.SUCCESS
                         && result.resultNow() instanceof NodeStatusResult.Answered answered) {
                     if (answered.status().getReady())

@@ -12,12 +12,6 @@ final class FetchSizer {
     /** The smallest growing fetch. Reading and writing it takes a shard about a millisecond. */
     static final int MIN_BYTES = 1 << 20;
 
-    /**
-     * A follower outside the ISR fetches at least this much if its memory allows. On a busy machine all fetches take
-     * long and shrink, and its own also wait for the leader's disk, so it would hardly gain on the members.
-     */
-    static final int MIN_CATCHING_UP_BYTES = 4 << 20;
-
     private static final int ROUND_TRIPS_PER_FETCH = 4;
     private static final long MIN_FETCH_NANOS = 4_000_000;
     private static final long MAX_FETCH_NANOS = 250_000_000;
@@ -94,9 +88,8 @@ final class FetchSizer {
         double factor = receivedBytes < size / FULL_ONE_IN ? 1
                 : Math.clamp(targetNanos() / (double) Math.max(1, nowNanos - sentNanos), 0.5, 2);
         sentNanos = nowNanos;
-        long grown = Math.max((long) (size * factor),
-                lane == FetchLane.CATCHING_UP ? MIN_CATCHING_UP_BYTES : 0);
-        long wanted = Math.max(Math.min(grown, memoryBytes), (long) MIN_BYTES * lane.weight());
+        long wanted = Math.max(Math.min((long) (size * factor), memoryBytes),
+                (long) MIN_BYTES * lane.weight());
         size = (int) Math.min(wanted, settings.maxBytesOf(lane));
         // Clients' largest batches have just under 1 MiB, and the part of a batch that ends a response is sent again.
         return size > MIN_BYTES ? size - size % MIN_BYTES : size;

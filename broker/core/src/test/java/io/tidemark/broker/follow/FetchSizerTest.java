@@ -44,15 +44,6 @@ class FetchSizerTest {
     }
 
     @Test
-    void followersThatCatchUpKeepLargeFetchesWhenAllAreSlow() {
-        assertThat(copy(sizer(FetchLane.BULK), 2, 10).maxBytes()).isEqualTo(MIB);
-        assertThat(copy(sizer(FetchLane.CATCHING_UP), 2, 10).maxBytes()).isEqualTo(4 * MIB);
-
-        memoryBytes = MIB;
-        assertThat(copy(sizer(FetchLane.CATCHING_UP), 2, 10).maxBytes()).isEqualTo(2 * MIB);
-    }
-
-    @Test
     void fetchesStayWithinTheirMemory() {
         memoryBytes = 3 * MIB;
         assertThat(copy(sizer(FetchLane.BULK), 70, 300).maxBytes()).isEqualTo(3 * MIB);

@@ -53,9 +53,18 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
         HeldBackPartition.Builder described = HeldBackPartition.newBuilder().setTopic(partition.id().topic())
                 .setPartition(partition.id().partition()).setUnreplicatedBytes(view.unreplicatedBytes())
                 .setHeaviestWriter(view.heaviestWriter());
-        slowFollower(partition.followers(), partition.log().logEndOffset())
-                .ifPresent(described::setSlowFollower);
+        List<FollowerView> followers = partition.followers();
+        OptionalInt slow = view.isPaced() ? catchingUpFollower(followers)
+                : slowFollower(followers, partition.log().logEndOffset());
+        slow.ifPresent(described::setSlowFollower);
         return described.build();
+    }
+
+    /** Returns the follower outside the ISR that has fetched last. */
+    static OptionalInt catchingUpFollower(List<FollowerView> followers) {
+        return followers.stream().filter(each -> !each.inSync())
+                .sorted(Comparator.comparingLong(FollowerView::silentMs)).mapToInt(FollowerView::brokerId)
+                .findFirst();
     }
 
     /** Returns the member of the ISR that is clearly behind all other followers in it, in records and in time. */

@@ -32,6 +32,13 @@ class BackpressureServiceTest {
     }
 
     @Test
+    void theFollowerThatCatchesUpIsTheOneThatFetches() {
+        assertThat(BackpressureService.catchingUpFollower(List.of(member(2, 0, 0),
+                new FollowerView(3, 0, 0, 60_000, 60_000, false),
+                new FollowerView(4, 0, 0, 60_000, 100, false)))).hasValue(4);
+    }
+
+    @Test
     void onlyMembersOfTheIsrAreCompared() {
         assertThat(slow(member(2, 500, 900), new FollowerView(3, 0, 0, 60_000, 0, false))).isEmpty();
     }

@@ -16,6 +16,10 @@ final class BackpressureFindings {
         boolean isSlowedBy(int broker) {
             return status.hasSlowFollower() && status.getSlowFollower() == broker;
         }
+
+        boolean awaitsCatchUp() {
+            return status.hasSlowFollower() && !observed.isr().contains(status.getSlowFollower());
+        }
     }
 
     private BackpressureFindings() {}
@@ -53,6 +57,15 @@ final class BackpressureFindings {
                 Wording.bytes(slowed.stream().mapToLong(each -> each.status().getUnreplicatedBytes()).sum()));
         String writer = heaviestWriter(slowed).map(" The heaviest writer appears to be %s."::formatted)
                 .orElse("");
+        Optional<Integer> catchingUp = slowed.stream().filter(SlowedPartition::awaitsCatchUp)
+                .map(each -> each.status().getSlowFollower()).findFirst();
+        if (catchingUp.isPresent()) {
+            int follower = catchingUp.get();
+            return new HealthFinding("followerCatchingUp", Severity.NOTICE, Subject.broker(follower), null, problem,
+                    "Broker " + follower + " would not catch up at their full rate." + writer,
+                    "Wait until it is in sync; then the writers speed up again.")
+                    .about(List.of(leader, follower)).affecting(names);
+        }
         return slowFollower(slowed)
                 .map(slow -> new HealthFinding("slowFollower", Severity.NOTICE, Subject.broker(slow), null,
                         problem,

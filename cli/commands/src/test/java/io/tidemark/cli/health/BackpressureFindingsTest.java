@@ -53,6 +53,15 @@ class BackpressureFindingsTest {
     }
 
     @Test
+    void aFollowerOutsideTheIsrIsNamedAsCatchingUp() {
+        hold(0);
+        hold(1).setSlowFollower(4);
+
+        assertThat(onlyNotice().code()).isEqualTo("followerCatchingUp");
+        assertThat(onlyNotice().cause()).startsWith("Broker 4 would not catch up");
+    }
+
+    @Test
     void onlyThePartitionsThatWereAskedForAreExplained() {
         hold(0);
         ObservedCluster all = cluster.build();

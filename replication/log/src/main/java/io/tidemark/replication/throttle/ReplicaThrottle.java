@@ -17,6 +17,11 @@ public final class ReplicaThrottle {
         throttled = newThrottled;
     }
 
+    /** Returns whether the leader's throttle applies to this replica, exceeded or not. */
+    public boolean appliesToSending() {
+        return throttled.asLeader();
+    }
+
     /** Returns whether followers outside the ISR currently get no records. */
     public boolean isSendingThrottled() {
         return throttled.asLeader() && nodeThrottles.leader().isExceeded();

@@ -192,7 +192,7 @@ public final class ShardFetchSession {
         private void countSent(Partition from, int bytes) {
             from.sent(fetch.reader(), bytes);
             if (bytes > 0 && fetch.reader() instanceof FetchReader.Follower follower)
-                from.sentToFollower(follower.brokerId(), foundBytes, fetch.maxBytes());
+                from.sentToFollower(follower.brokerId(), bytes, foundBytes, fetch.maxBytes());
         }
 
         /**

@@ -9,6 +9,7 @@ package io.tidemark.replication.flow;
  * @param isActive whether a batch was held back within the last few seconds
  * @param heaviestWriter the client that has sent most of the bytes that were held back, or one of them if none has sent
  *     more than half; empty unless {@code isActive}
+ * @param isPaced whether the writers' rate is limited now, so that a follower outside the ISR catches up
  */
 public record BackpressureView(long unreplicatedBytes, int heldWrites, long heldMs, boolean isActive,
-        String heaviestWriter) {}
+        String heaviestWriter, boolean isPaced) {}

@@ -67,10 +67,10 @@ final class HeldWrites {
         countedMs = nowMs;
     }
 
-    BackpressureView view(long unreplicatedBytes, long nowMs) {
+    BackpressureView view(long unreplicatedBytes, boolean isPaced, long nowMs) {
         countTime(nowMs);
         boolean isActive = nowMs < activeUntilMs;
         return new BackpressureView(unreplicatedBytes, writes.size(), heldMs, isActive,
-                isActive ? heaviestWriter : "");
+                isActive ? heaviestWriter : "", isPaced);
     }
 }

@@ -27,6 +27,7 @@ public final class SharedWindow {
     private final ReplicationLimits limits;
     private final long minBytes;
     private final RecentBytes replicated;
+    private final CatchUpPace catchUpPace;
 
     /** At most one entry for each partition of the shard. */
     private final SequencedSet<WriteGate> waiting = new LinkedHashSet<>();
@@ -41,6 +42,7 @@ public final class SharedWindow {
         this.limits = limits;
         minBytes = MIN_BYTES / limits.shards();
         replicated = new RecentBytes(limits.windowMs(), nowMs());
+        catchUpPace = new CatchUpPace(this, limits, nowMs());
     }
 
     /** Returns whether any partition of the shard has held back a write in the last few seconds. */
@@ -101,6 +103,10 @@ public final class SharedWindow {
             bytes += waiting.removeFirst().borrow();
         isLendingScheduled = false;
         lendSoon();
+    }
+
+    CatchUpPace.Share newCatchUpShare() {
+        return catchUpPace.new Share();
     }
 
     Shard shard() {

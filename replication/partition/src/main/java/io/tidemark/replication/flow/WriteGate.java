@@ -1,11 +1,14 @@
 package io.tidemark.replication.flow;
 
+import io.tidemark.replication.replica.DiskShare;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the writes to one partition while its {@link ReplicationWindow} is full or its disk is behind, and releases them in their order.
- * It outlasts the replica's roles. Owned by the shard.
+ * Holds back the writes to one partition while its {@link ReplicationWindow} is full, or while they are ahead of the
+ * rate that its disk or the {@link CatchUpPace} allows, and releases them in their order. It outlasts the replica's
+ * roles. Owned by the shard.
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
  * committing; then all writes proceed, and the partition refuses those that it cannot take before their append.
@@ -19,6 +22,8 @@ public final class WriteGate {
     private final LongSupplier diskDelayMs;
     private final ReplicationWindow window;
     private final HeldWrites held = new HeldWrites();
+    private CatchUpPace.@Nullable Share catchUp;
+    private int catchingUpFollowers;
     private boolean isReleaseScheduled;
 
     /**
@@ -36,7 +41,7 @@ public final class WriteGate {
 
     /** Lets a write proceed, now or later. */
     public void admit(IncomingWrite write) {
-        if (held.isEmpty() && hasDiskRoom() && mayPass(write)) {
+        if (held.isEmpty() && isWithinRates() && mayPass(write)) {
             write.proceed();
             return;
         }
@@ -45,8 +50,15 @@ public final class WriteGate {
         releaseSoon();
     }
 
-    private boolean hasDiskRoom() {
-        return diskDelayMs.getAsLong() == 0;
+    private boolean isWithinRates() {
+        return rateDelayMs() == 0;
+    }
+
+    /** Returns when to ask again whether the rates allow an append; 0 if they do now. */
+    private long rateDelayMs() {
+        long diskMs = diskDelayMs.getAsLong();
+        return catchUp == null ? diskMs
+                : Math.max(diskMs, Math.min(catchUp.delayMs(), DiskShare.MAX_DELAY_MS));
     }
 
     private boolean mayPass(IncomingWrite write) {
@@ -69,7 +81,7 @@ public final class WriteGate {
     }
 
     public BackpressureView view() {
-        return held.view(window.unreplicatedBytes(), shared.nowMs());
+        return held.view(window.unreplicatedBytes(), catchUp != null && catchUp.isPaced(), shared.nowMs());
     }
 
     // ---- events of the leader
@@ -77,6 +89,23 @@ public final class WriteGate {
     /** Counts an append of any origin. */
     public void appended(int bytes) {
         window.appended(bytes);
+        if (catchUp != null)
+            catchUp.appended((long) bytes * catchingUpFollowers);
+    }
+
+    /** Sets the number of followers outside the ISR that writers may be slowed down for. */
+    public void setCatchingUp(int followers) {
+        catchingUpFollowers = followers;
+        if (followers == 0)
+            catchUp = null;
+        else if (catchUp == null)
+            catchUp = shared.newCatchUpShare();
+    }
+
+    /** Counts records that one of those followers was sent. */
+    public void sentToCatchUp(int bytes) {
+        if (catchUp != null)
+            catchUp.copied(bytes);
     }
 
     /** As {@link ReplicationWindow#replicated}. */
@@ -93,7 +122,7 @@ public final class WriteGate {
             return;
         shared.markSaturated();
         shared.shard().execute(() -> {
-            boolean isStalled = window.isStalled(shared.nowMs()) && hasDiskRoom();
+            boolean isStalled = window.isStalled(shared.nowMs()) && isWithinRates();
             held.removeAll(each -> each.isAbandoned() || (isStalled && !each.awaitsReplication()),
                     shared.nowMs()).forEach(WriteGate::finish);
             releaseSoon();
@@ -103,6 +132,7 @@ public final class WriteGate {
     /** Called when the replica has stopped leading. */
     public void reset() {
         window.clear();
+        setCatchingUp(0);
         shared.stopAwaiting(this);
         releaseSoon();
     }
@@ -114,14 +144,14 @@ public final class WriteGate {
         if (isReleaseScheduled || held.isEmpty())
             return;
         isReleaseScheduled = true;
-        shared.shard().schedule(diskDelayMs.getAsLong(), this::release);
+        shared.shard().schedule(rateDelayMs(), this::release);
     }
 
     private void release() {
         isReleaseScheduled = false;
         long bytes = 0;
         for (IncomingWrite next = held.first(); next != null && bytes < TURN_BYTES; next = held.first()) {
-            if (!hasDiskRoom())
+            if (!isWithinRates())
                 break;
             if (!mayPass(next)) {
                 if (window.mayBorrow())
@@ -137,7 +167,7 @@ public final class WriteGate {
     int borrow() {
         if (held.isEmpty() || !window.mayBorrow())
             return 0;
-        if (!hasDiskRoom()) {
+        if (!isWithinRates()) {
             releaseSoon();
             return 0;
         }

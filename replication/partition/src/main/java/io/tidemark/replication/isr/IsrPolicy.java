@@ -186,12 +186,22 @@ final class IsrPolicy {
                 && mayJoinOnceCaughtUp(follower);
     }
 
-    /** A slow broker catches up in one partition while the writers wait for it in another, and would never be out of all. */
     private boolean mayJoinOnceCaughtUp(ReplicaProgress follower) {
-        return follower.logStartOffset() >= local.log().logStartOffset()
-                && context.cluster().mayJoinIsr(follower.brokerId(), follower.brokerEpoch())
+        return follower.logStartOffset() >= local.log().logStartOffset() && mayBrokerJoin(follower);
+    }
+
+    /** A slow broker catches up in one partition while the writers wait for it in another, and would never be out of all. */
+    private boolean mayBrokerJoin(ReplicaProgress follower) {
+        return context.cluster().mayJoinIsr(follower.brokerId(), follower.brokerEpoch())
                 && (!context.slowBrokers().contains(follower.brokerId(), context.nowMs())
                         || isUnderMinIsr.getAsBoolean());
+    }
+
+    /** Returns whether a follower fetches, and its broker may join once it has caught up. */
+    boolean isCatchingUp(ReplicaProgress follower, long nowMs) {
+        return follower.logEndOffset() != ReplicaProgress.UNKNOWN
+                && nowMs - follower.lastSeenMs() < context.limits().replicaLagTimeMaxMs()
+                && mayBrokerJoin(follower);
     }
 
     /**

@@ -127,6 +127,24 @@ public final class IsrTracker {
         return isWaiting;
     }
 
+    /**
+     * Returns whether a follower is on its way back into the ISR. One that a reassignment adds is not: the partition
+     * lacks no replica without it.
+     */
+    public boolean isCatchingUp(int brokerId) {
+        if (isMember(brokerId) || registration.adding().contains(brokerId))
+            return false;
+        ReplicaProgress follower = followers.find(brokerId);
+        return follower != null && policy.isCatchingUp(follower, context.nowMs());
+    }
+
+    public int countCatchingUp() {
+        int count = 0;
+        for (int i = 0; i < followers.count(); i++)
+            count += isCatchingUp(followers.get(i).brokerId()) ? 1 : 0;
+        return count;
+    }
+
     /** Returns the follower that a consumer is to read from, or {@link FetchedPartition#NO_REPLICA}. */
     public int selectReadReplica(ConsumerLocation location, long fetchOffset) {
         return readReplicas.select(registration.isr(), location, fetchOffset);

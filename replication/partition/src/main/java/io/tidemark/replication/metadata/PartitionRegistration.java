@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param partitionEpoch increases with each change
  * @param replicas all assigned brokers, including those that are being added or removed
  * @param isr the committed ISR, a subset of the replicas
+ * @param adding the replicas that a reassignment adds
  * @param mirroring null unless the partition is or was copied from another cluster
  */
 public record PartitionRegistration(int leader, int leaderEpoch, int partitionEpoch, BrokerIds replicas,
-        BrokerIds isr, @Nullable Mirroring mirroring) {
+        BrokerIds isr, BrokerIds adding, @Nullable Mirroring mirroring) {
     public PartitionRegistration {
         if (leaderEpoch < 0 || partitionEpoch < 0)
             throw new IllegalArgumentException("a negative epoch");
@@ -24,20 +25,20 @@ public record PartitionRegistration(int leader, int leaderEpoch, int partitionEp
             throw new IllegalArgumentException("ISR " + isr + " is not within the replicas " + replicas);
     }
 
-    /** Creates the registration of a partition that was never mirrored. */
+    /** Creates the registration of a partition that was never mirrored, and is not being reassigned. */
     public PartitionRegistration(int leader, int leaderEpoch, int partitionEpoch, BrokerIds replicas,
             BrokerIds isr) {
-        this(leader, leaderEpoch, partitionEpoch, replicas, isr, null);
+        this(leader, leaderEpoch, partitionEpoch, replicas, isr, BrokerIds.NONE, null);
     }
 
     public static PartitionRegistration of(PartitionImage image, @Nullable Mirroring mirroring) {
         return new PartitionRegistration(image.leader(), image.leaderEpoch(), image.partitionEpoch(),
-                image.replicas(), image.isr(), mirroring);
+                image.replicas(), image.isr(), image.addingReplicas(), mirroring);
     }
 
     /** Returns the registration after the controllers have accepted an ISR proposal. */
     public PartitionRegistration withIsr(BrokerIds newIsr, int newPartitionEpoch) {
-        return new PartitionRegistration(leader, leaderEpoch, newPartitionEpoch, replicas, newIsr, mirroring);
+        return new PartitionRegistration(leader, leaderEpoch, newPartitionEpoch, replicas, newIsr, adding, mirroring);
     }
 
     /** Returns whether only a mirror appends to the partition. */

@@ -171,7 +171,17 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         if (isr.isUnderMinIsr())
             produces.failAll(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
         flushed();
+        recheckGate();
+    }
+
+    private void recheckGate() {
+        gate.setCatchingUp(countCatchingUp());
         gate.recheck();
+    }
+
+    /** Writers do not wait for followers that an operator has throttled. */
+    private int countCatchingUp() {
+        return throttle.appliesToSending() ? 0 : isr.countCatchingUp();
     }
 
     @Override
@@ -308,9 +318,13 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return read;
     }
 
-    /** As {@link IsrTracker#sent}. */
-    void sent(int brokerId, int responseBytes, int requestedBytes) {
+    /** As {@link Partition#sentToFollower}. */
+    void sent(int brokerId, int bytes, int responseBytes, int requestedBytes) {
         isr.sent(brokerId, responseBytes, requestedBytes);
+        if (isr.isCatchingUp(brokerId)) {
+            gate.setCatchingUp(countCatchingUp());
+            gate.sentToCatchUp(bytes);
+        }
     }
 
     /**
@@ -382,7 +396,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         advanceHighWatermark();
         checkDeletes();
         isr.checkLag();
-        gate.recheck();
+        recheckGate();
     }
 
     /** Sets the timer for writes that are held back: like pending requests, they must not wait for a silent follower. */

@@ -299,12 +299,13 @@ public final class Partition {
     /**
      * Called when a follower is sent records, to measure how fast it copies.
      *
+     * @param bytes the records of this partition
      * @param responseBytes the records of all partitions of the shard in that response
      * @param requestedBytes the most that it would have taken of this partition
      */
-    public void sentToFollower(int brokerId, int responseBytes, int requestedBytes) {
+    public void sentToFollower(int brokerId, int bytes, int responseBytes, int requestedBytes) {
         if (role.get() instanceof Leader leader)
-            leader.sent(brokerId, responseBytes, requestedBytes);
+            leader.sent(brokerId, bytes, responseBytes, requestedBytes);
     }
 
     /**

@@ -172,6 +172,6 @@ class BackpressureTest {
         followersReach(FIRST_WINDOW);
         followersReach(it.log.logEndOffset());
         it.passMs(10_000);
-        assertThat(view()).isEqualTo(new BackpressureView(0, 0, 300, false, ""));
+        assertThat(view()).isEqualTo(new BackpressureView(0, 0, 300, false, "", false));
     }
 }

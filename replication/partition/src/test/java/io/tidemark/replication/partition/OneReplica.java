@@ -323,7 +323,14 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     /** Lets the replica lead a mirrored partition, with all replicas in sync. */
     public void lead(int leaderEpoch, Mirroring mirroring) {
         PartitionRegistration next = new PartitionRegistration(SELF, leaderEpoch, ++partitionEpoch,
-                BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3), mirroring);
+                BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3), BrokerIds.NONE, mirroring);
+        run(() -> partition.assign(next));
+    }
+
+    /** Lets the replica lead while a reassignment adds broker 3. */
+    void leadWhileAdding(int leaderEpoch) {
+        PartitionRegistration next = new PartitionRegistration(SELF, leaderEpoch, ++partitionEpoch,
+                BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2), BrokerIds.of(3), null);
         run(() -> partition.assign(next));
     }
 

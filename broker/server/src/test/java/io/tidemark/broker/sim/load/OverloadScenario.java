@@ -126,6 +126,38 @@ public abstract class OverloadScenario implements LongConsumer {
         }
     }
 
+    /** A follower pauses while writers fill its link. They go on at a lower rate until it has caught up. */
+    public static final class CatchUp extends OverloadScenario {
+        private static final long PAUSE_MS = 10_000;
+
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            Links links = new Links(2L * MIB, any.links().nearMs(), any.links().farMs());
+            return any.withOneLeader(any.partitions(), links, any.writers().acks(),
+                    10 * links.bytesPerSecond());
+        }
+
+        @Override
+        long retainedBytes() {
+            return 64L * MIB;
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            long bandwidth = world.seed.links().bytesPerSecond();
+            world.allowBacklog();
+            world.liveness.markFaulty(FAR_BROKER);
+            world.cluster.broker(FAR_BROKER).pause();
+            world.runFor(PAUSE_MS);
+            world.cluster.broker(FAR_BROKER).resume();
+            world.requireRate(bandwidth / 3, 2 * LAG_MS);
+            world.await("the follower has rejoined", 3 * PAUSE_MS,
+                    () -> world.isrsWith(FAR_BROKER) == world.seed.partitions());
+            world.liveness.markAllHealthy();
+            world.requireRate(bandwidth / 2, LAG_MS);
+        }
+    }
+
     /**
      * Both followers pause for longer than the lag time, while writers with acks=1 go on. The high watermark stands
      * still, so they rejoin before they have copied the backlog, and must stay.

@@ -51,6 +51,11 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void followerCatchesUpAlthoughWritersFillItsLink() {
+        Seeds.forEach("overload", 2, 100, new OverloadScenario.CatchUp()::accept);
+    }
+
+    @Test
     void followersThatRejoinAfterALongOutageStay() {
         Seeds.forEach("overload", 2, 100, new OverloadScenario.LongOutage()::accept);
     }

@@ -80,7 +80,7 @@ public final class ClusterMutations {
     private static final List<Mutation> OF_OVERLOAD = List.of(
             new Mutation("under load, a leader holds no write back", OverloadScenario.Saturation.class, 0,
                     "io.tidemark.replication.flow.WriteGate",
-                    "if (held.isEmpty() && hasDiskRoom() && mayPass(write))",
+                    "if (held.isEmpty() && isWithinRates() && mayPass(write))",
                     "if (true)"),
             new Mutation("under load, a follower is caught up only if one fetch copies all that it lacks",
                     OverloadScenario.Saturation.class, 0, ISR + "ReplicaProgress",
@@ -97,6 +97,9 @@ public final class ClusterMutations {
             new Mutation("under load, the high watermark runs ahead of a distant follower that could join",
                     OverloadScenario.PausedFollower.class, 0, ISR + "IsrPolicy",
                     "follower.isOneFetchBehind(nowMs, quickLagMs)", "false"),
+            new Mutation("under load, a follower outside the ISR never gains on the writers",
+                    OverloadScenario.CatchUp.class, 0, "io.tidemark.replication.flow.CatchUpPace",
+                    "if (!isNeeded)", "if (true)"),
             new Mutation("under load, a slow follower throttles the writers for ever",
                     OverloadScenario.SlowFollower.class, 0, ISR + "IsrPolicy",
                     "followers.isSlow(follower, isr, nowMs)", "false"),

@@ -1,0 +1,71 @@
+package io.tidemark.replication.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.replication.throttle.Throttled;
+import org.junit.jupiter.api.Test;
+
+/** Tests for which followers a leader slows its writers down. {@code CatchUpPaceTest} covers the rates. */
+class CatchUpTest {
+    private static final int BATCH_BYTES = 50_000;
+    private static final int BATCHES_PER_SECOND = 10;
+
+    private final OneReplica it = new OneReplica();
+    private long copied;
+
+    /** Offers a batch for each one that broker 3 copies, and returns how many were appended. */
+    private long writeAndCopy(int seconds) {
+        long before = it.log.logEndOffset();
+        for (int i = 0; i < seconds * BATCHES_PER_SECOND; i++) {
+            new TestWrite(it.partition, 1, BATCH_BYTES).admit(it);
+            it.followerFetches(2, it.log.logEndOffset(), 1);
+            it.followerFetches(3, copied++, 1);
+            it.run(() -> it.partition.sentToFollower(3, BATCH_BYTES, BATCH_BYTES, BATCH_BYTES));
+            it.passMs(1_000 / BATCHES_PER_SECOND);
+        }
+        return it.log.logEndOffset() - before;
+    }
+
+    /** Lets broker 3 start far behind, and copy without gaining for one period. */
+    private void fallBehind() {
+        for (int i = 0; i < 200; i++)
+            it.produce(1);
+        writeAndCopy(6);
+    }
+
+    @Test
+    void writersWaitForAReturningFollowerUntilItHasJoined() {
+        it.lead(1, 1, 2);
+        fallBehind();
+        assertThat(writeAndCopy(4)).isBetween(18L, 22L);
+        assertThat(it.call(it.partition::backpressure).isPaced()).isTrue();
+
+        it.lead(1, 1, 2, 3);
+        it.passMs(100);
+        assertThat(it.call(it.partition::backpressure).heldWrites()).isZero();
+        assertThat(it.call(it.partition::backpressure).isPaced()).isFalse();
+    }
+
+    @Test
+    void writersDoNotWaitForAReassignment() {
+        it.leadWhileAdding(1);
+        fallBehind();
+        assertThat(writeAndCopy(4)).isEqualTo(40);
+    }
+
+    @Test
+    void writersDoNotWaitForAThrottledFollower() {
+        it.lead(1, 1, 2);
+        it.run(() -> it.partition.throttle(new Throttled(true, false)));
+        fallBehind();
+        assertThat(writeAndCopy(4)).isEqualTo(40);
+    }
+
+    @Test
+    void writersDoNotWaitForABrokerThatMayNotJoin() {
+        it.lead(1, 1, 2);
+        it.registered.remove(3);
+        fallBehind();
+        assertThat(writeAndCopy(4)).isEqualTo(40);
+    }
+}

@@ -76,13 +76,15 @@ final class IsrPolicy {
 
     /**
      * Reports the members that lag and are much slower than another. Unless writes are held back, responses may be so
-     * small that distance looks like slowness; then the lag must be longer than two round trips can explain.
+     * small that distance looks like slowness; then the lag must be longer than two round trips can explain. On a starved
+     * machine, chance decides which member is faster, so the lag must be longer still.
      */
     void findSlowMembers(BrokerIds isr, long isrCaughtUpMs, long nowMs) {
         // If this disk limits the writers too, they would gain nothing without a follower that waits for its own.
         if (Double.isFinite(local.writes().bytesPerMs()))
             return;
-        long lagMs = context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2);
+        long lagMs = context.silence()
+                .stretchedMs(context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2));
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress follower = followers.get(i);
             if (isr.contains(follower.brokerId()) && lagsBy(lagMs, follower, isrCaughtUpMs, nowMs)

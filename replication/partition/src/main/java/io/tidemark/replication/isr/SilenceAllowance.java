@@ -74,7 +74,11 @@ final class SilenceAllowance {
     }
 
     long allowedMs(ReplicaProgress member, boolean mayWaitForDisk, long nowMs) {
-        long usualMs = usualMs(member, mayWaitForDisk, nowMs);
+        return stretchedMs(usualMs(member, mayWaitForDisk, nowMs));
+    }
+
+    /** Returns what becomes of a time for a member on this machine, as starved as it is now. */
+    long stretchedMs(long usualMs) {
         return Math.clamp(usualMs * starvation.allowanceMs() / limits.quickLagMs(), usualMs,
                 limits.replicaLagTimeMaxMs());
     }

@@ -3,6 +3,8 @@ package io.tidemark.replication.isr;
 import io.tidemark.replication.replica.ReplicationLimits;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The brokers whose slow copying keeps writers waiting. They are judged by all partitions of this broker together:
@@ -10,6 +12,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * entry for each broker.
  */
 public final class SlowBrokers {
+    private static final Logger LOG = LoggerFactory.getLogger(SlowBrokers.class);
+
     /** For this many lag times, a broker that was found slow is slow again with its next delay. */
     private static final int REMEMBERED_LAGS = 6;
 
@@ -24,9 +28,13 @@ public final class SlowBrokers {
 
     /** Records that writers of a partition wait for a broker now, while another member copies much faster. */
     void markDelaying(int brokerId, long nowMs) {
+        boolean wasSlow = contains(brokerId, nowMs);
         delays.merge(brokerId, new Delays(nowMs, nowMs),
                 (known, first) -> nowMs - known.lastMs <= maxGapMs(known) ? new Delays(known.firstMs, nowMs)
                         : first);
+        if (!wasSlow && contains(brokerId, nowMs))
+            LOG.info("Broker {} copies much more slowly than other followers; removing it from the ISRs in which it lags",
+                    brokerId);
     }
 
     /** The longer the delays have lasted, the longer their writers may also be waiting for another leader. */

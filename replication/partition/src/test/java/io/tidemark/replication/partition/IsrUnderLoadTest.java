@@ -6,6 +6,7 @@ import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the ISR keeps followers that are busy, and loses those that are slow. */
@@ -207,8 +208,25 @@ class IsrUnderLoadTest {
         assertThat(it.proposed).isEmpty();
     }
 
-    /** Broker 3 takes 400 ms for each batch. */
+    @Test
+    void noFollowerIsSlowOnAStarvedMachine() {
+        saturateFor15Seconds(10, MIB, ms -> {
+            for (int half = 0; half < 2; half++) {
+                it.shard.pause();
+                it.passMs(ms / 2);
+                it.shard.resume();
+                it.passMs(0);
+            }
+        });
+        assertThat(it.proposed).isEmpty();
+    }
+
     private void saturateFor15Seconds(int msOfBroker2, int fetchBytesOfBroker3) {
+        saturateFor15Seconds(msOfBroker2, fetchBytesOfBroker3, it::passMs);
+    }
+
+    /** Broker 3 takes 400 ms for each batch. */
+    private void saturateFor15Seconds(int msOfBroker2, int fetchBytesOfBroker3, LongConsumer waitForBroker3) {
         it.lead(1, 1, 2, 3);
         for (int i = 0; i < 100; i++)
             new TestWrite(it.partition, 1, 1_000_000).admit(it);
@@ -217,7 +235,7 @@ class IsrUnderLoadTest {
             it.run(() -> it.partition.sentToFollower(3, MIB, MIB, fetchBytesOfBroker3));
             it.passMs(msOfBroker2);
             it.followerFetches(2, it.log.logEndOffset(), 1);
-            it.passMs(400 - msOfBroker2);
+            waitForBroker3.accept(400 - msOfBroker2);
             it.followerFetches(3, offset, 1);
             sweep();
         }

@@ -29,7 +29,10 @@ final class BackpressureFindings {
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
             List<SlowedPartition> slowed = slowedOn(node, cluster);
-            if (!slowed.isEmpty())
+            List<SlowedPartition> paced = slowed.stream().filter(SlowedPartition::awaitsCatchUp).toList();
+            if (!paced.isEmpty())
+                findings.add(describeCatchUp(node.id(), paced));
+            else if (!slowed.isEmpty())
                 findings.add(describe(node.id(), slowed));
         }
         return findings;
@@ -49,6 +52,16 @@ final class BackpressureFindings {
         return slowed;
     }
 
+    private static HealthFinding describeCatchUp(int leader, List<SlowedPartition> paced) {
+        PartitionNames names = PartitionNames.of(paced.stream().map(SlowedPartition::observed).toList());
+        int follower = paced.getFirst().status().getSlowFollower();
+        return new HealthFinding("followerCatchingUp", Severity.NOTICE, Subject.broker(follower), null,
+                "Broker %d holds back the writers of %s.".formatted(leader, names.counted("partition")),
+                "Broker " + follower + " would not catch up at their full rate.",
+                "Wait until it is in sync; then the writers speed up again.")
+                .about(List.of(leader, follower)).affecting(names);
+    }
+
     private static HealthFinding describe(int leader, List<SlowedPartition> slowed) {
         PartitionNames names = PartitionNames.of(slowed.stream().map(SlowedPartition::observed).toList());
         String problem = "Broker %d holds back the writers of %s, with %s not yet replicated.".formatted(
@@ -57,15 +70,6 @@ final class BackpressureFindings {
                 Wording.bytes(slowed.stream().mapToLong(each -> each.status().getUnreplicatedBytes()).sum()));
         String writer = heaviestWriter(slowed).map(" The heaviest writer appears to be %s."::formatted)
                 .orElse("");
-        Optional<Integer> catchingUp = slowed.stream().filter(SlowedPartition::awaitsCatchUp)
-                .map(each -> each.status().getSlowFollower()).findFirst();
-        if (catchingUp.isPresent()) {
-            int follower = catchingUp.get();
-            return new HealthFinding("followerCatchingUp", Severity.NOTICE, Subject.broker(follower), null, problem,
-                    "Broker " + follower + " would not catch up at their full rate." + writer,
-                    "Wait until it is in sync; then the writers speed up again.")
-                    .about(List.of(leader, follower)).affecting(names);
-        }
         return slowFollower(slowed)
                 .map(slow -> new HealthFinding("slowFollower", Severity.NOTICE, Subject.broker(slow), null,
                         problem,

@@ -36,7 +36,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         CommandLine command = error.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
         String sentence = error instanceof UnmatchedArgumentException unmatched ? describe(unmatched)
-                : withoutFullStop(oneLine(error));
+                : withoutFullStop(oneLine(error)) + missingDashHint(error, args);
         print(command.getErr(), "%s: %s; see '%s --help'.".formatted(name, sentence, name),
                 error);
         return EXIT_BAD_ARGUMENT;
@@ -60,6 +60,13 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         if (debug.getAsBoolean())
             failure.printStackTrace(err);
         err.flush();
+    }
+
+    /** picocli reads {@code -partitions} as {@code -p artitions}. */
+    private static String missingDashHint(ParameterException error, String[] args) {
+        return Stream.of(args).filter(each -> each.length() > 2 && each.substring(2).equals(error.getValue()))
+                .map(each -> "-" + each).filter(error.getCommandLine().getCommandSpec().optionsMap()::containsKey)
+                .findFirst().map(each -> " (did you mean '" + each + "'?)").orElse("");
     }
 
     private static String describe(UnmatchedArgumentException error) {

@@ -106,6 +106,12 @@ class TidemarkTest {
     }
 
     @Test
+    void aLongOptionWithOneDashIsNamed() {
+        assertThat(run("topics", "create", "orders", "-partitions", "3")).isEqualTo(2);
+        assertThat(err.toString()).contains("did you mean '--partitions'?");
+    }
+
+    @Test
     void aToolWithAKafkaNameIsTheRootOfItsCommandLine() {
         assertThat(run("kafka-storage.sh", "format", "--help")).isZero();
         assertThat(out.toString()).contains("Usage: kafka-storage.sh format ");

@@ -151,6 +151,7 @@ class NodeStartTest {
                     "listeners=PLAINTEXT://127.0.0.1:" + clientPort,
                     "initial.broker.registration.timeout.ms=300");
             assertThatThrownBy(starting.served::get).hasMessageContaining("during the handshake")
+                    .hasMessageContaining("the port of its controller listener")
                     .hasMessageContaining("listener.security.protocol.map");
             stop(starting.node);
         }

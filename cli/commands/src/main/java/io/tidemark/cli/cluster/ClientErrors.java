@@ -57,6 +57,8 @@ final class ClientErrors {
             case AuthenticationException _ ->
                 "The cluster at " + servers + " failed to authenticate the client (" + reason
                         + "); pass the credentials with --command-config FILE";
+            case UnsupportedVersionException _ when reason.contains("does not support METADATA") ->
+                servers + " is a controller's port; use the address of a broker's listener";
             case UnsupportedVersionException _ ->
                 "The cluster at " + servers + " does not support this operation: " + reason;
             case GroupIdNotFoundException _ -> reason + "; 'tidemark groups list' lists them";

@@ -20,8 +20,8 @@ final class HandshakeFailed extends RemotingException {
             return new HandshakeFailed("the TLS handshake failed (" + rootCause(failure).getMessage()
                     + "); check ssl.keystore.* and ssl.truststore.* of the controller listener on both nodes");
         return new HandshakeFailed(
-                "it closed the connection during the handshake, and its log has the reason; check"
-                        + " that both nodes use the same protocol for the controller listener in"
+                "it closed the connection during the handshake; check that this is the port of its controller listener,"
+                        + " and not of one for clients, that both nodes use the same protocol for the controller listener in"
                         + " listener.security.protocol.map, and with TLS that it trusts this node's certificate");
     }
 

@@ -660,6 +660,8 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne ${error-prone.flags}</arg>
+                <!-- scripts/test provides this class. Without it, javac loads Error Prone again for each compilation. -->
+                <arg>-XDprocloader=ReusedClassLoader</arg>
                 <!-- The same flags as in .mvn/jvm.config, for the profile older-jdk. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>

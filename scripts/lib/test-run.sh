@@ -96,8 +96,8 @@ start_linters() {
 run_linters() {
   local status=0
   # shellcheck disable=SC2016 # The inner shell expands it.
-  CI=true nice -n 7 "$BASH" -c 'source "$1/scripts/lib/java.sh" && run_maven "${@:2}"' test "$1" \
-    --fail-at-end --threads 2 -DskipTests -DskipOlderClients package > "$logs/lint.log" 2>&1 || status=1
+  CI=true nice -n 7 "$BASH" -ec 'source "$1/scripts/lib/java.sh"; source "$1/scripts/lib/test-run.sh"; lint "${@:2}"' \
+    test "$1" --fail-at-end --threads 2 -DskipTests -DskipOlderClients package > "$logs/lint.log" 2>&1 || status=1
   rm -rf -- "$1"
   if ((status == 0)); then
     progress "The linters have passed."
@@ -106,6 +106,14 @@ run_linters() {
     grep -v '^\[INFO\]' "$logs/lint.log" | sed 's,/target/lint/,/,g' | follow_maven || true
   fi
   return "$status"
+}
+
+# lint ARGUMENT...: runs Maven so that it loads Error Prone once for each thread, and not twice for each module.
+lint() {
+  cd -- "$root"
+  "$JAVA_HOME/bin/javac" -d target/loader scripts/lib/ReusedClassLoader.java
+  # Only javac's older interface passes on the option that names the loader.
+  MAVEN_OPTS="-Xbootclasspath/a:target/loader $MAVEN_OPTS" run_maven -Dmaven.compiler.forceLegacyJavacApi "$@"
 }
 
 await_linters() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -22,8 +23,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * The JVM's cache of loaded classes for the nodes that tests start, like the one that {@code scripts/build} adds to a
  * distribution: a node's start then takes less than half of the processor time. The first test that starts a node
- * records it, and adds the cache for commands to the distribution; tests in other processes wait for that. The JVM
- * ignores a cache that does not fit.
+ * records it, and adds the cache for commands to the distribution; tests in other processes wait for that. A distribution
+ * that is packed again with the same content gets the same caches. The JVM ignores a cache that does not fit.
  */
 public final class AotCache {
     /** Where the caches are kept. The build sets it for tests; benchmarks measure the distribution as it is. */
@@ -43,7 +44,13 @@ public final class AotCache {
               bin/tidemark training-run -- --help "produce recorded" "consume recorded --until-end --group recorded" \\
               "topics describe recorded" "groups list" "cluster status"
             TIDEMARK_OPTS+=" -XX:AOTMode=create -XX:AOTCacheOutput=$1/commands.aot" bin/tidemark --version
-            mv -- "$1/commands.aot" lib
+            """;
+
+    /** Gets the directory of the recording. Commands may start meanwhile, so the cache appears in one step. */
+    private static final String INSTALL = """
+            [[ ! -e lib/commands.aot ]] || exit 0
+            cp -- "$1/commands.aot" "$1/copy"
+            mv -- "$1/copy" lib/commands.aot
             """;
 
     private static final String SIGN = "source bin/class-cache.sh && sign_class_cache lib";
@@ -84,22 +91,27 @@ public final class AotCache {
         try (FileChannel channel = FileChannel.open(all.resolveSibling("aot.lock"), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE); FileLock lock = channel.lock()) {
             if (lock.isValid() && !isRecorded(launcher, cache)) {
-                DirectoryTree.delete(all);
-                if (!isSigned(launcher))
+                boolean isReusable = Files.exists(cache) && Files.exists(home.resolve("commands.aot"));
+                if (!isReusable)
+                    DirectoryTree.delete(all);
+                if (!hasCommandCache(launcher))
                     inDistribution(launcher, SIGN);
-                record(launcher, Files.createDirectories(home), cache);
+                if (!isReusable)
+                    record(launcher, Files.createDirectories(home), cache);
+                inDistribution(launcher, INSTALL, home.toAbsolutePath().toString());
             }
         }
         return cache;
     }
 
-    /** A distribution that was packed again has lost its signature, and its jars have other times. */
+    /** A distribution that was packed again has lost its signature and its cache, and its jars have other times. */
     private static boolean isRecorded(Path launcher, Path cache) {
-        return Files.exists(cache) && isSigned(launcher);
+        return Files.exists(cache) && hasCommandCache(launcher);
     }
 
-    private static boolean isSigned(Path launcher) {
-        return Files.exists(launcher.resolveSibling("../lib/class-cache.sha256"));
+    private static boolean hasCommandCache(Path launcher) {
+        return Files.exists(launcher.resolveSibling("../lib/class-cache.sha256"))
+                && Files.exists(launcher.resolveSibling("../lib/commands.aot"));
     }
 
     private static void inDistribution(Path launcher, String script, String... arguments) {
@@ -109,9 +121,16 @@ public final class AotCache {
         SystemCommand.run(command);
     }
 
-    /** Of our own jars: the JVM compares only sizes and times, which a rebuilt jar may share with the old one. */
+    /**
+     * Of the JVM, its flags and our own jars, one of which names all others. The JVM compares only sizes and times,
+     * which a rebuilt jar may share with the old one.
+     */
     private static long checksum(Path launcher) throws IOException {
         CRC32 checksum = new CRC32();
+        checksum.update((System.getProperty("java.home") + Runtime.version() + ShortLivedJvm.nodeOptions())
+                .getBytes(StandardCharsets.UTF_8));
+        checksum.update(Files.readAllBytes(launcher));
+        checksum.update(Files.readAllBytes(launcher.resolveSibling("jvm-memory.sh")));
         try (Stream<Path> jars = Files.list(launcher.resolveSibling("../lib"))) {
             for (Path jar : jars.filter(each -> each.getFileName().toString().startsWith("tidemark")).sorted()
                     .toList())

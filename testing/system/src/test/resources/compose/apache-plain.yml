@@ -11,6 +11,7 @@ services:
     volumes: ["data:/tmp/kraft-combined-logs"]
     environment:
       CLUSTER_ID: ${CLUSTER_ID}
+      KAFKA_HEAP_OPTS: ${HEAP_OPTS}
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
       KAFKA_CONTROLLER_QUORUM_VOTERS: 1@broker:29093

@@ -1,6 +1,7 @@
 # Three controllers, and three brokers whose listeners follow from the advertised ones, as for both images.
 x-common: &common
   CLUSTER_ID: ${CLUSTER_ID}
+  KAFKA_HEAP_OPTS: ${HEAP_OPTS}
   KAFKA_PROCESS_ROLES: broker
   KAFKA_CONTROLLER_QUORUM_VOTERS: 4@controller-4:9093,5@controller-5:9093,6@controller-6:9093
   KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER

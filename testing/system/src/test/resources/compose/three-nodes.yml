@@ -1,6 +1,7 @@
 # Three nodes with both roles and mutual TLS, as for both images.
 x-common: &common
   CLUSTER_ID: ${CLUSTER_ID}
+  KAFKA_HEAP_OPTS: ${HEAP_OPTS}
   KAFKA_PROCESS_ROLES: broker,controller
   KAFKA_CONTROLLER_QUORUM_VOTERS: 1@broker-1:9093,2@broker-2:9093,3@broker-3:9093
   KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER

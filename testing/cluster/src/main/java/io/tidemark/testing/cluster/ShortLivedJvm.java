@@ -19,6 +19,11 @@ public final class ShortLivedJvm {
         return IS_C1_ONLY ? String.join(" ", C1) : "";
     }
 
+    /** The same for a node of the image, whose class cache would make it compile what a node under load runs. */
+    public static String containerOptions() {
+        return IS_C1_ONLY ? nodeOptions() + " -XX:-AOTReplayTraining" : "";
+    }
+
     /** Starts a command line for a program of Apache Kafka, whose released classes need no verification. */
     public static Command kafkaProgram(Path directory) {
         return Command.in(directory, Path.of(System.getProperty("java.home"), "bin", "java").toString())

@@ -32,7 +32,7 @@ final class ComposedCluster implements AutoCloseable {
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
 
     /** The compose file has no other variable for flags of the JVM. */
-    static final String HEAP_OPTS = ("-Xmx200m " + ShortLivedJvm.nodeOptions()).strip();
+    static final String HEAP_OPTS = ("-Xmx200m " + ShortLivedJvm.containerOptions()).strip();
 
     private static final String SERVICE = "com.docker.compose.service";
     private static final String PROJECT = "com.docker.compose.project";

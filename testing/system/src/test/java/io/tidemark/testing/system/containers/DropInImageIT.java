@@ -7,6 +7,7 @@ import io.tidemark.testing.cluster.BuiltImage;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.Polling;
+import io.tidemark.testing.cluster.ShortLivedJvm;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,8 @@ class DropInImageIT {
         String project = "tidemark-" + UUID.randomUUID();
         Command compose = Command.in(directory, "docker", "compose", "-p", project)
                 .withEnvironment(
-                        Map.of("IMAGE", BuiltImage.name(), "CLUSTER_ID", ComposedCluster.CLUSTER_ID, "PORT_1",
+                        Map.of("IMAGE", BuiltImage.name(), "CLUSTER_ID", ComposedCluster.CLUSTER_ID,
+                                "HEAP_OPTS", ShortLivedJvm.containerOptions(), "PORT_1",
                                 "" + ports.get(0), "PORT_2", "" + ports.get(1), "PORT_3", "" + ports.get(2)));
         try {
             compose.with("up", "-d").output();

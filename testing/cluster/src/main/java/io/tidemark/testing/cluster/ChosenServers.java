@@ -7,7 +7,7 @@ import java.nio.file.Path;
  * of Apache Kafka. A failure that occurs with both is an error of the test or of the client.
  */
 public final class ChosenServers {
-    private static final boolean IS_KAFKA = System.getProperty("servers", "").equals("kafka");
+    public static final boolean IS_KAFKA = System.getProperty("servers", "").equals("kafka");
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
 
     /** The folder of the distribution. */

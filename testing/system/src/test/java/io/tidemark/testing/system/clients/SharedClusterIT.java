@@ -3,21 +3,20 @@ package io.tidemark.testing.system.clients;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.system.cluster.LogLevelCases;
+import io.tidemark.testing.system.groups.ExplainedGroupCases;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the tests of clients that break nothing on one cluster of three nodes. Each class of cases takes the cluster as a
+ * Runs the tests that break nothing on one cluster of three nodes. Each class of cases takes the cluster as a
  * parameter, uses topics and groups of its own, and leaves the nodes and their settings as they are.
  */
-@ExtendWith(SharedClusterIT.SharedNodes.class)
 class SharedClusterIT {
     static final int NODES = 3;
 
@@ -26,6 +25,7 @@ class SharedClusterIT {
             num.partitions=3
             default.replication.factor=3
             group.initial.rebalance.delay.ms=0
+            group.streams.initial.rebalance.delay.ms=0
             group.consumer.min.session.timeout.ms=6000
             group.consumer.session.timeout.ms=6000
             group.consumer.min.heartbeat.interval.ms=1000
@@ -35,12 +35,8 @@ class SharedClusterIT {
     @AutoClose
     private static ServerCluster nodes;
 
-    static final class SharedNodes extends TypeBasedParameterResolver<ServerCluster> {
-        @Override
-        public ServerCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return nodes;
-        }
-    }
+    @RegisterExtension
+    static final ClusterParameter PARAMETER = new ClusterParameter(() -> nodes);
 
     @BeforeAll
     static void startNodes(@TempDir Path directory) throws Exception {
@@ -53,6 +49,17 @@ class SharedClusterIT {
 
     @Nested
     class OfForeignGroups extends ForeignGroupCases {}
+
+    @Nested
+    @DisabledIfSystemProperty(named = "servers", matches = "kafka")
+    class OfExplainedGroups extends ExplainedGroupCases {}
+
+    @Nested
+    class OfKafkaTools extends KafkaToolCases {}
+
+    @Nested
+    @DisabledIfSystemProperty(named = "servers", matches = "kafka")
+    class OfLogLevels extends LogLevelCases {}
 
     @Nested
     class OfPackages extends PackageCases {}

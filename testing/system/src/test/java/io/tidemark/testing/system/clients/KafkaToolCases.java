@@ -6,20 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ServerCluster;
-import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Apache Kafka's own command-line tools for groups and transactions, from its published jars, against a running
  * cluster; and the distribution's scripts of the same names, which have to print the same.
  */
-class KafkaToolsIT {
+abstract class KafkaToolCases {
     private static final String GROUPS = "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand";
     private static final String CONSOLE = "org.apache.kafka.tools.consumer.ConsoleConsumer";
     private static final String REASSIGNMENTS = "org.apache.kafka.tools.reassign.ReassignPartitionsCommand";
@@ -49,7 +49,6 @@ class KafkaToolsIT {
     private static final int RECORDS = 30;
     private static final int PATIENCE_S = 60;
     private static final String OFFSETS = "__consumer_offsets";
-    private static final int OFFSETS_PARTITIONS = 3;
 
     @TempDir
     static Path directory;
@@ -60,21 +59,15 @@ class KafkaToolsIT {
     private String name = "";
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = ChosenServers.create(directory.resolve("cluster"), 3,
-                TidemarkCluster.FEW_PARTITIONS + "group.initial.rebalance.delay.ms=0\n"
-                        + TidemarkCluster.PATIENT);
-        cluster.startAll();
-        admin = Admin.create(
-                Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()));
+    static void start(ServerCluster shared) {
+        cluster = shared;
+        admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()));
     }
 
     @AfterAll
     static void stop() {
         if (admin != null)
             admin.close();
-        if (cluster != null)
-            cluster.close();
     }
 
     /** Each test has a topic of its own, with records in all partitions, and a group of the same name. */
@@ -98,7 +91,7 @@ class KafkaToolsIT {
     /** What a tool prints, one word of a table after the other. */
     private static List<String> tool(String main, String... arguments) throws Exception {
         return ReferenceTools.output(main, cluster.bootstrapServers(), arguments).lines()
-                .map(KafkaToolsIT::normalized).toList();
+                .map(KafkaToolCases::normalized).toList();
     }
 
     private static String normalized(String line) {
@@ -109,16 +102,18 @@ class KafkaToolsIT {
     private static List<String> script(String name, String input, String... arguments) throws Exception {
         return Command.in(directory, ChosenServers.script(name).toString(), "--bootstrap-server",
                 cluster.bootstrapServers()).with(arguments).output(input).lines()
-                .map(KafkaToolsIT::normalized).toList();
+                .map(KafkaToolCases::normalized).toList();
     }
 
     /** Runs a script and Kafka's tool, which print the same lines in any order; returns them. */
     private static List<String> both(String script, String main, String... arguments) throws Exception {
-        List<String> lines = script(script, "", arguments);
-        assertThat(lines).as(String.join(" ", arguments)).filteredOn(line -> !line.isEmpty())
-                .containsExactlyInAnyOrderElementsOf(
-                        tool(main, arguments).stream().filter(line -> !line.isEmpty()).toList());
-        return lines;
+        return assertSame(script(script, "", arguments), tool(main, arguments), arguments);
+    }
+
+    private static List<String> assertSame(List<String> ours, List<String> kafkas, String... arguments) {
+        assertThat(ours).as(String.join(" ", arguments)).filteredOn(line -> !line.isEmpty())
+                .containsExactlyInAnyOrderElementsOf(kafkas.stream().filter(line -> !line.isEmpty()).toList());
+        return ours;
     }
 
     private void readAll() throws Exception {
@@ -182,10 +177,10 @@ class KafkaToolsIT {
     @Test
     void theOffsetsTopicIsReadWithKafkasFormatters() throws Exception {
         readAll();
-        assertThat(offsetsTopic("OffsetsMessageFormatter"))
+        assertThat(formatted(OFFSETS, "OffsetsMessageFormatter"))
                 .anyMatch(line -> line.contains("\"group\":\"" + name + "\"")
                         && line.contains("\"partition\":2") && line.contains("\"offset\":10"));
-        assertThat(offsetsTopic("GroupMetadataMessageFormatter"))
+        assertThat(formatted(OFFSETS, "GroupMetadataMessageFormatter"))
                 .anyMatch(line -> line.contains("\"group\":\"" + name + "\"")
                         && line.contains("\"protocolType\":\"consumer\"")
                         && line.contains("\"clientId\":\"console-consumer\""));
@@ -216,9 +211,8 @@ class KafkaToolsIT {
                     .anyMatch(line -> line.startsWith(name + " ") && !line.endsWith(" Ongoing"));
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
         }
-        assertThat(tool(CONSOLE, "--topic", "__transaction_state", "--from-beginning", "--max-messages", "1",
-                "--formatter", "org.apache.kafka.tools.consumer.TransactionLogMessageFormatter"))
-                .singleElement().asString().contains("\"transactionalId\":\"" + name + "\"");
+        assertThat(formatted("__transaction_state", "TransactionLogMessageFormatter"))
+                .anyMatch(line -> line.contains("\"transactionalId\":\"" + name + "\""));
     }
 
     /** A heading, and those that wrote to partition 1: the one of all tests, and the one of the transaction. */
@@ -226,22 +220,43 @@ class KafkaToolsIT {
         return tool(TRANSACTIONS, "describe-producers", "--topic", name, "--partition", "1");
     }
 
-    /**
-    * Reads each partition to its end, and without a group, which would write to it. The topic is too young to have been
-    * compacted, so each offset has a record.
-    */
-    private static List<String> offsetsTopic(String formatter) throws Exception {
+    /** Reads each partition of an internal topic to its end, and without a group, which would write to one. */
+    private static List<String> formatted(String topic, String formatter) throws Exception {
         List<String> lines = new ArrayList<>();
-        for (int number = 0; number < OFFSETS_PARTITIONS; number++) {
-            TopicPartition partition = new TopicPartition(OFFSETS, number);
-            long end = admin.listOffsets(Map.of(partition, OffsetSpec.latest())).partitionResult(partition)
-                    .get().offset();
-            if (end > 0)
-                lines.addAll(tool(CONSOLE, "--topic", OFFSETS, "--partition", Integer.toString(number),
-                        "--offset", "earliest", "--max-messages", Long.toString(end), "--formatter",
-                        "org.apache.kafka.tools.consumer." + formatter));
-        }
+        for (Map.Entry<Integer, Integer> count : countRecords(topic).entrySet())
+            lines.addAll(tool(CONSOLE, "--topic", topic, "--partition", count.getKey().toString(), "--offset",
+                    "earliest", "--max-messages", count.getValue().toString(), "--formatter",
+                    "org.apache.kafka.tools.consumer." + formatter));
         return lines;
+    }
+
+    /** Counts the records by partition. The end offsets would include the markers of other tests' transactions. */
+    private static Map<Integer, Integer> countRecords(String topic) {
+        Map<Integer, Integer> counts = new TreeMap<>();
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()),
+                new StringDeserializer(), new StringDeserializer())) {
+            List<TopicPartition> all = consumer.partitionsFor(topic).stream()
+                    .map(each -> new TopicPartition(topic, each.partition())).toList();
+            consumer.assign(all);
+            consumer.seekToBeginning(all);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(all);
+            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue()))
+                consumer.poll(Duration.ofMillis(200))
+                        .forEach(each -> counts.merge(each.partition(), 1, Integer::sum));
+        }
+        return counts;
+    }
+
+    /** The state of another test's group may change between two listings, when a member's session ends. */
+    private static List<String> listedByBoth(String... arguments) throws Exception {
+        for (int attempt = 0; attempt < PATIENCE_S; attempt++) {
+            List<String> before = tool(GROUPS, arguments);
+            List<String> lines = script("kafka-consumer-groups.sh", "", arguments);
+            if (Set.copyOf(tool(GROUPS, arguments)).equals(Set.copyOf(before)))
+                return assertSame(lines, before, arguments);
+        }
+        throw new AssertionError("The list of groups keeps changing");
     }
 
     @Test
@@ -256,7 +271,7 @@ class KafkaToolsIT {
             for (int read = 0; read < RECORDS;)
                 read += consumer.poll(Duration.ofSeconds(1)).count();
             consumer.commitSync();
-            assertThat(both(groups, GROUPS, "--list", "--state", "--type"))
+            assertThat(listedByBoth("--list", "--state", "--type"))
                     .contains(name + " Classic Stable");
             assertThat(both(groups, GROUPS, "--describe", "--group", name, "--verbose"))
                     .anyMatch(line -> line.startsWith(name + " " + name + " 2 0 10 10 0 consumer-"));
@@ -282,7 +297,8 @@ class KafkaToolsIT {
     @Test
     void ourConsoleWritesWhatBothConsolesRead() throws Exception {
         String topic = name + "-typed";
-        assertThat(script("kafka-console-producer.sh", "h:1\tann\t3 apples\n-\tbob\t-\n", "--topic", topic,
+        // The topic is created with three partitions, and both keys belong to the same one.
+        assertThat(script("kafka-console-producer.sh", "h:1\tann\t3 apples\n-\teve\t-\n", "--topic", topic,
                 "--property", "parse.key=true", "--property", "parse.headers=true", "--property",
                 "null.marker=-", "--sync")).isEmpty();
         String[] reading = {"--topic", topic, "--from-beginning", "--max-messages", "2",
@@ -290,7 +306,7 @@ class KafkaToolsIT {
             "print.key=true", "--formatter-property", "print.headers=true", "--formatter-property",
             "print.offset=true", "--formatter-property", "key.separator=|"};
         assertThat(both("kafka-console-consumer.sh", CONSOLE, reading))
-                .containsExactlyInAnyOrder("Offset:0|h:1|ann|3 apples", "Offset:1|NO_HEADERS|bob|null");
+                .containsExactlyInAnyOrder("Offset:0|h:1|ann|3 apples", "Offset:1|NO_HEADERS|eve|null");
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.tidemark.testing.system.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.InProcessCommand;
-import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.ServerCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,34 +20,23 @@ import org.apache.kafka.streams.GroupProtocol;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks {@code tidemark explain group} about groups of the newer kinds, with Kafka's clients as their members. */
-class ExplainedGroupsIT {
+public abstract class ExplainedGroupCases {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final int PATIENCE_S = 90;
 
     @TempDir
     static Path home;
 
-    private static TidemarkCluster cluster;
+    private static ServerCluster cluster;
 
     @BeforeAll
-    static void startANode() throws Exception {
-        cluster = TidemarkCluster.create(home, LAUNCHER, 1, TidemarkCluster.PATIENT + """
-                offsets.topic.num.partitions=1
-                share.coordinator.state.topic.num.partitions=1
-                group.streams.initial.rebalance.delay.ms=0
-                """);
-        cluster.startAll();
-    }
-
-    @AfterAll
-    static void stopIt() {
-        cluster.close();
+    static void useCluster(ServerCluster shared) {
+        cluster = shared;
     }
 
     private static String run(String... arguments) throws Exception {

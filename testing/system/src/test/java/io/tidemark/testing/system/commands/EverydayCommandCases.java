@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.InProcessCommand;
-import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.ServerCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -20,39 +20,23 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Searches, transactions, moves and profiles, on three nodes. */
+/** Searches, transactions, moves and profiles, on three nodes with a remote storage. */
 @Timeout(180)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class EverydayCommandsIT {
+public abstract class EverydayCommandCases {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home"), "bin", "tidemark");
 
-    private TidemarkCluster cluster;
+    private static ServerCluster cluster;
 
     @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        cluster = TidemarkCluster.create(directory, LAUNCHER, 3,
-                TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS + """
-                        remote.log.storage.system.enable=true
-                        remote.log.storage.url=%s
-                        log.retention.check.interval.ms=200
-                        log.initial.task.delay.ms=0
-                        remote.log.manager.task.interval.ms=200
-                        """.formatted(Files.createDirectory(directory.resolve("store")).toUri()));
-        cluster.startAll();
-    }
-
-    @AfterAll
-    void stop() {
-        cluster.close();
+    static void useCluster(ServerCluster shared) {
+        cluster = shared;
     }
 
     @Test
@@ -179,7 +163,7 @@ class EverydayCommandsIT {
                 .toString(Files.getPosixFilePermissions(home.resolve("tidemark/profiles/prod.properties"))))
                 .isEqualTo("rw-------");
         assertThat(list.withEnvironment(Map.of("TIDEMARK_PROFILE", "prod")).output())
-                .contains(":" + cluster.clientPort(1));
+                .contains(":" + cluster.clientAddress(1).getPort());
         assertThat(list.with("--profile", "prod", "-b", "127.0.0.1:1").run(patience).err())
                 .contains("its own servers");
         assertThat(

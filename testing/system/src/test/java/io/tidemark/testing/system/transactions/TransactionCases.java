@@ -3,11 +3,8 @@ package io.tidemark.testing.system.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
-import io.tidemark.testing.cluster.TidemarkCluster;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,26 +36,18 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests transactions as applications use them, and the commands by which operators inspect them. */
-class TransactionsIT {
+public abstract class TransactionCases {
     private static final int PATIENCE_S = 30;
     private static final int PARTITIONS = 3;
-
-    @TempDir
-    static Path directory;
 
     private static ServerCluster cluster;
     private static Admin admin;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = ChosenServers.create(directory, 3,
-                TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS
-                        + "group.initial.rebalance.delay.ms=0\n"
-                        + "transaction.abort.timed.out.transaction.cleanup.interval.ms=200");
-        cluster.startAll();
+    static void start(ServerCluster shared) {
+        cluster = shared;
         admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()));
     }
 
@@ -66,8 +55,6 @@ class TransactionsIT {
     static void stop() {
         if (admin != null)
             admin.close();
-        if (cluster != null)
-            cluster.close();
     }
 
     private static void create(String topic) throws Exception {

@@ -112,7 +112,8 @@ abstract class KafkaToolCases {
 
     private static List<String> assertSame(List<String> ours, List<String> kafkas, String... arguments) {
         assertThat(ours).as(String.join(" ", arguments)).filteredOn(line -> !line.isEmpty())
-                .containsExactlyInAnyOrderElementsOf(kafkas.stream().filter(line -> !line.isEmpty()).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        kafkas.stream().filter(line -> !line.isEmpty()).toList());
         return ours;
     }
 

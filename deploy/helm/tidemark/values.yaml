@@ -123,7 +123,8 @@ networkPolicy:
 disruptionBudget:
   enabled: true
 
-# Refuses "kubectl scale", which would bypass the checks of an upgrade. The policy is cluster-scoped.
+# Refuses "kubectl scale", which would bypass the checks of an upgrade, and pauses a rolling update whenever a pod is
+# not ready. The policies are cluster-scoped.
 admissionPolicy:
   enabled: false
 
@@ -133,6 +134,7 @@ serviceAccount:
 pods:
   onePerMachine: true
   minReadySeconds: 10
+  allowUnsafeRollout: false   # lets an upgrade restart pods while another one is not ready
   terminationGracePeriodSeconds: 90
   priorityClassName: ""
   labels: {}

@@ -43,14 +43,23 @@ env:
   {{- end }}
 {{- end }}
 
+{{/* Changes whenever an upgrade restarts pods. */}}
+{{- define "tidemark.podsChecksum" -}}
+{{- $templates := list }}
+{{- range include (print .Template.BasePath "/statefulsets.yaml") . | splitList "\n---\n" }}
+{{- $templates = fromYaml . | dig "spec" "template" nil | append $templates }}
+{{- end }}
+{{- compact $templates | toJson | sha256sum }}
+{{- end }}
+
 {{/*
-The spec of a pod that runs files/SCRIPT.sh once; takes the root and SCRIPT. Argo CD runs the guard before anything else
-exists, so the script is an argument, the guard's volumes are optional, and the service account is the default one.
+The spec of a pod that runs files/SCRIPT.sh once; takes the root and SCRIPT. Argo CD runs the guards before anything else
+exists, so the script is an argument, their volumes are optional, and the service account is the default one.
 */}}
 {{- define "tidemark.task" -}}
 {{- $ := first . }}
 {{- $script := last . }}
-{{- $isGuard := eq $script "guard" }}
+{{- $isGuard := has $script (list "guard" "rollout") }}
 {{- $users := and (eq $script "provision") $.Values.auth.users }}
 {{- include "tidemark.pod" $ }}
 restartPolicy: Never
@@ -69,6 +78,8 @@ containers:
       - {name: FIXED_VALUES, value: {{ include "tidemark.fixedValues" $ | quote }}}
       - {name: AUTH, value: "{{ $.Values.auth.enabled }}"}
       - {name: AUTH_ALLOW_REMOVAL, value: "{{ $.Values.auth.allowRemoval }}"}
+      - {name: SEPARATE_CONTROLLERS, value: "{{ $.Values.controllers.separate }}"}
+      - {name: PODS, value: {{ include "tidemark.podsChecksum" $ | quote }}}
       - {name: RUNNING, value: /etc/tidemark-layout}
       {{- end }}
     resources: {{ toJson $.Values.jobs.resources }}

@@ -21,4 +21,5 @@ data:
   brokers: "{{ .Values.brokers.replicas }}"
   controllers: "{{ .Values.controllers.replicas }}"
   auth: "{{ .Values.auth.enabled }}"
+  pods: {{ include "tidemark.podsChecksum" . | quote }}
   fixed-values: {{ include "tidemark.fixedValues" . | quote }}

@@ -2,6 +2,10 @@
 {{- if or .Values.topics .Values.auth.users }}
 {{- $_ := set $jobs "provision" "post-install,post-upgrade" }}
 {{- end }}
+{{- /* A rollback is a repair, and cannot be given other values. */}}
+{{- if not .Values.pods.allowUnsafeRollout }}
+{{- $_ := set $jobs "rollout" "pre-upgrade" }}
+{{- end }}
 {{- range $script, $events := $jobs }}
 ---
 apiVersion: batch/v1

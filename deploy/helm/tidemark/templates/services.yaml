@@ -4,6 +4,10 @@ kind: Service
 spec:
   selector: {{- include "tidemark.selector" . | nindent 4 }}
     app.kubernetes.io/component: broker
+  {{- if .Values.registry.enabled }}
+  # A session of the console exists on one node.
+  sessionAffinity: ClientIP
+  {{- end }}
   ports:
     - {name: tcp-clients, port: 9092}
     {{- if .Values.registry.enabled }}

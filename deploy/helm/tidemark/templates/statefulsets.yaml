@@ -16,7 +16,8 @@ kind: StatefulSet
 spec:
   replicas: {{ $set.replicas }}
   serviceName: {{ $name }}-nodes
-  # No pod is ready before the quorum has formed.
+  # No pod is ready before the quorum has formed. The Job "rollout" and the admission policy make up for the check of
+  # the other pods, which a rolling update then leaves out.
   podManagementPolicy: Parallel
   minReadySeconds: {{ int $pods.minReadySeconds }}
   selector:

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -155,6 +156,7 @@ class ChartScriptsTest {
     @Test
     void theGuardPassesTheFirstInstallation() throws Exception {
         assertThat(hook("guard", RenderedChart.of("secured"), FAILS).code()).isZero();
+        assertThat(hook("rollout", RenderedChart.of("secured"), FAILS).code()).isZero();
     }
 
     @Test
@@ -180,10 +182,74 @@ class ChartScriptsTest {
         assertThat(hook("unregister", chart, FAILS).successfulOutput()).contains("does not answer");
     }
 
+    @Test
+    void aTopicThatWasGrownByHandKeepsItsPartitionsAndGetsItsSettings() throws Exception {
+        ProgramExit exit = provision("""
+                topic a.b 3 --partitions=6 --config=x=1
+                topic a-b 3 --partitions=6
+                topic small 3 --partitions=6
+                """, """
+                [ "$2" = list ] || exec echo "$@"
+                printf '{"topic":"%s","partitions":%d,"replicas":3}\\n' a-b 7 a.b 12 small 2
+                """);
+
+        assertThat(exit.successfulOutput()).contains("'a.b' keeps its 12 partitions");
+        assertThat(exit.output().lines()).filteredOn(line -> line.startsWith("topics alter"))
+                .containsExactly("topics alter a.b --config=x=1", "topics alter small --partitions=6");
+    }
+
+    @Test
+    void aDeclarationThatFailsSkipsNoOtherAndFailsTheJob() throws Exception {
+        ProgramExit exit = provision("""
+                topic bad 3 --partitions=1
+                user bad
+                acl --user=bad
+                user good
+                acl --user=good
+                """, "case $* in *bad*) exit 1 ;; esac; echo \"$@\"");
+
+        assertThat(exit.code()).isOne();
+        assertThat(exit.output()).contains("users add good", "acls add --user=good")
+                .endsWith("  topic bad\n  user bad\n  ACL --user=bad\n");
+    }
+
+    private ProgramExit provision(String declarations, String fake) throws Exception {
+        Files.writeString(directory.resolve("declared.sh"), declarations);
+        return RenderedChart.bash(directory, fake, Map.of("BROKERS", "0", "PATIENCE_SECONDS", "0"), "-c",
+                Files.readString(RenderedChart.CHART.resolve("files/provision.sh")).replace("/etc/tidemark/",
+                        directory + "/"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            plain    | image.tag=next                    | none         | 0 | No ready pod
+            plain    | image.tag=next                    | k-0          | 1 | stop tidemark-1 while tidemark-0 is
+            plain    | image.tag=next                    | k-1          | 1 | stop tidemark-2 while tidemark-1 is
+            plain    | image.tag=next                    | k-[12]       | 0 | No ready pod
+            plain    | image.tag=next                    | k-?          | 0 | No ready pod
+            plain    | brokers.replicas=5                | k-0          | 0 | No pod is restarted
+            separate | config.num\\.partitions=2          | controller-0 | 1 | while tidemark-controller-0 is
+            """)
+    void anUpgradeStopsNoReadyPodBeforeAnUnreadyOne(String variant, String change, String unready, int code,
+            String reason) throws Exception {
+        RenderedChart.of(variant).mount(directory);
+        // Stands in for the probe of a pod, whose host is the last argument.
+        Files.setPosixFilePermissions(Files.writeString(directory.resolve("timeout"), """
+                #!/bin/sh
+                case $5 in *%s.*) echo HTTP/1.1 503 ;; *) echo HTTP/1.1 200 OK ;; esac
+                """.formatted(unready)), PosixFilePermissions.fromString("rwx------"));
+
+        ProgramExit exit = hook("rollout", RenderedChart.of(variant, "--set=" + change), FAILS);
+
+        assertThat(exit.output()).contains(reason);
+        assertThat(exit.code()).isEqualTo(code);
+    }
+
     private ProgramExit hook(String name, RenderedChart chart, String fake) throws Exception {
         JsonNode job = chart.get("Job", "tidemark-" + name);
         Map<String, String> variables = RenderedChart.variables(job);
         variables.replace("RUNNING", directory.toString());
+        variables.put("PATIENCE_SECONDS", "0");
         return RenderedChart.bash(directory, fake, variables, "-c",
                 job.findValue("command").path(2).asText());
     }

@@ -70,6 +70,39 @@ class ChartInstallIT {
         assertThat(release.get("pods", ".items[*].metadata.name")).isEmpty();
     }
 
+    /** The test reports the readiness of the pods, as a kubelet would. */
+    @Test
+    void theAdmissionPolicyPausesARollingUpdateWhileAnotherPodIsNotReady() throws Exception {
+        HelmRelease release = new HelmRelease(testbed, "paused");
+        release.createNamespace();
+        output(release.install("--no-hooks", "--set", "admissionPolicy.enabled=true,pods.minReadySeconds=0"));
+        await("the pods exist", () -> release.get("pods", ".items[*].metadata.name").size() == 3);
+        setReady(release, 1);
+        setReady(release, 2);
+        await("the policies are in force", () -> !release.kubectl("scale", "statefulset/tidemark", "--replicas=4",
+                "--dry-run=server").run(KubernetesTestbed.PATIENCE).isGood());
+
+        output(release.upgrade("--no-hooks", "--set", "image.tag=next"));
+        await("a pod is deleted or kept",
+                () -> updatedPods(release) > 0 || output(release.kubectl("get", "events")).contains("waits until all pods"));
+        assertThat(updatedPods(release)).isZero();
+
+        output(release.kubectl("delete", "pod/tidemark-0"));
+        await("the unready pod is updated", () -> updatedPods(release) == 1);
+        setReady(release, 0);
+        await("the update continues", () -> updatedPods(release) == 2);
+    }
+
+    private static void setReady(HelmRelease release, int index) throws Exception {
+        output(release.kubectl("patch", "pod/tidemark-" + index, "--subresource=status", "--patch", """
+                {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}"""));
+    }
+
+    private static long updatedPods(HelmRelease release) throws Exception {
+        return release.get("pods", ".items[*].spec.containers[0].image").stream()
+                .filter(each -> each.endsWith(":next")).count();
+    }
+
     /** The API server only warns about a template whose pods it would refuse. */
     private static void assertAccepted(Command helm) throws Exception {
         Command.Ended ended = helm.run(KubernetesTestbed.PATIENCE);

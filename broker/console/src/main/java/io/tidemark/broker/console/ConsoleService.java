@@ -83,7 +83,7 @@ public final class ConsoleService implements BrokerService {
                     node.config().get(ConsoleKeys.CONSOLE_READ_ONLY), heapBytes, registry, node.clock());
             console = new ConsoleLogins(new ConsoleApplication(node, ConsoleSections.routes(), setup),
                     endpoint, node.clusterId().get() + "-" + setup.nodeId(),
-                    provider(node.config()).map(OidcFlow::new), node.clock());
+                    provider(node.config()).map(each -> new OidcFlow(each, node.clock())), node.clock());
         }
         return console;
     }

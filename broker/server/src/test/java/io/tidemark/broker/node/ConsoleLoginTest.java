@@ -11,6 +11,7 @@ import io.tidemark.broker.console.ConsoleSections;
 import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.Routes.RouteName;
+import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.search.SearchCursor;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
@@ -48,6 +49,9 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.jose4j.jwt.JwtClaims;
+import org.jose4j.jwt.NumericDate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,6 +71,10 @@ class ConsoleLoginTest {
     private final TokenIssuer issuer = new TokenIssuer();
     /** The provider's tokens, by the challenges of their logins. */
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
+    /** The provider's answers, by the refresh tokens. Each is given once; without one it refuses the grant. */
+    private final Map<String, String> renewals = new ConcurrentHashMap<>();
+    private volatile String moreFields = "";
+    private volatile boolean isProviderDown;
     private HttpServer provider;
     private String settings;
     private Path root;
@@ -126,6 +134,8 @@ class ConsoleLoginTest {
 
     @BeforeEach
     void openBrowser() {
+        moreFields = "";
+        isProviderDown = false;
         browser = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .cookieHandler(new CookieManager()).build();
     }
@@ -229,6 +239,36 @@ class ConsoleLoginTest {
     }
 
     @Test
+    void anExpiredTokenIsRenewedOnceTheProviderAnswersAndUntilItRefuses() throws Exception {
+        moreFields = ",'refresh_token':'first'";
+        get(authorize(shortToken("olga")));
+        isProviderDown = true;
+        assertThat(untilSessionFails()).contains("Nothing was changed", "HTTP status 503");
+
+        renewals.put("first", grant(shortToken("olga"), ""));
+        isProviderDown = false;
+        assertThat(post("topic-create", "").body()).contains("This console is read-only");
+        assertThat(untilSessionFails()).startsWith("The session has ended");
+        assertThat(location(get("topics"))).isEqualTo("login-oidc?next=topics");
+    }
+
+    @Test
+    void aTokenIsRenewedBeforeItExpiresWithTheNewestRefreshToken() throws Exception {
+        moreFields = ",'refresh_token':'one','expires_in':1";
+        renewals.put("one", grant(issuer.sign(TokenIssuer.claims("olga")), ",'refresh_token':'two','expires_in':1"));
+        renewals.put("two", grant(issuer.sign(TokenIssuer.claims("olga")), ",'expires_in':'1'"));
+        get(authorize(issuer));
+        for (int round = 0; round < 2; round++) {
+            while (renewals.containsKey("two")) {
+                assertThat(get("topic-create").statusCode()).isEqualTo(200);
+                PollingPause.ofMillis(50);
+            }
+            // The last answer had no refresh token, so this one is used again.
+            renewals.put("two", grant(issuer.sign(TokenIssuer.claims("olga")), ""));
+        }
+    }
+
+    @Test
     void aTokenThatTheListenerRefusesOpensNoSession() throws Exception {
         assertThat(get(authorize(new TokenIssuer())).statusCode()).isEqualTo(403);
         assertThat(location(get("topics"))).startsWith("login?");
@@ -282,29 +322,58 @@ class ConsoleLoginTest {
 
     /** Plays the provider's login page, and returns the address to which it sends the browser. */
     private String authorize(TokenIssuer signer) throws Exception {
+        return authorize(signer.sign(TokenIssuer.claims("olga")));
+    }
+
+    private String authorize(String accessToken) throws Exception {
         Map<String, List<String>> request = new QueryStringDecoder(location(get("login-oidc?next=topics")))
                 .parameters();
         assertThat(request).containsEntry("audience", List.of("tidemark"))
                 .containsEntry("code_challenge_method", List.of("S256"));
-        tokens.put(first(request, "code_challenge"), signer.sign(TokenIssuer.claims("olga")));
+        tokens.put(first(request, "code_challenge"), accessToken);
         return first(request, "redirect_uri") + "?code=c&state=" + first(request, "state");
     }
 
     private void redeem(HttpExchange exchange) throws IOException {
         String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        byte[] verifier = first(new QueryStringDecoder(form, false).parameters(), "code_verifier")
-                .getBytes(StandardCharsets.UTF_8);
-        String token = tokens.remove(Base64.getUrlEncoder().withoutPadding()
-                .encodeToString(TokenSecret.digest(verifier).toByteArray()));
+        Map<String, List<String>> fields = new QueryStringDecoder(form, false).parameters();
+        String answer = isProviderDown ? null : first(fields, "grant_type").equals("refresh_token")
+                ? renewals.remove(first(fields, "refresh_token")) : forVerifier(first(fields, "code_verifier"));
         // Some providers take an id in the form for a second authentication, and refuse that.
-        boolean isValid = token != null && !form.contains("client_id=")
+        boolean isValid = answer != null && !form.contains("client_id=")
                 && basic("console:s%3A1").equals(exchange.getRequestHeaders().getFirst("Authorization"));
         try (exchange) {
-            exchange.sendResponseHeaders(isValid ? 200 : 400, 0);
+            exchange.sendResponseHeaders(isValid ? 200 : isProviderDown ? 503 : 400, 0);
             exchange.getResponseBody().write(
-                    (isValid ? "{\"access_token\":\"" + token + "\"}"
-                            : "{\"error\":\"invalid_grant\",\"error_description\":\"used\"}")
+                    (isValid ? Objects.requireNonNull(answer) : "{\"error\":\"invalid_grant\",\"error_description\":\"used\"}")
                             .getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private @Nullable String forVerifier(String verifier) {
+        String token = tokens.remove(Base64.getUrlEncoder().withoutPadding()
+                .encodeToString(TokenSecret.digest(verifier.getBytes(StandardCharsets.UTF_8)).toByteArray()));
+        return token == null ? null : grant(token, moreFields);
+    }
+
+    private static String grant(String accessToken, String more) {
+        return "{\"access_token\":\"" + accessToken + "\"" + more.replace('\'', '"') + "}";
+    }
+
+    /** Returns a token that expires in one to two seconds. */
+    private String shortToken(String user) throws Exception {
+        JwtClaims claims = TokenIssuer.claims(user);
+        claims.setExpirationTime(NumericDate.fromMilliseconds(SystemClock.INSTANCE.wallMs() + 2_000));
+        return issuer.sign(claims);
+    }
+
+    /** Sends a form until the answer is another than that of a session, and returns that. */
+    private String untilSessionFails() throws Exception {
+        while (true) {
+            String answer = post("topic-create", "").body();
+            if (!answer.contains("This console is read-only"))
+                return answer;
+            PollingPause.ofMillis(50);
         }
     }
 

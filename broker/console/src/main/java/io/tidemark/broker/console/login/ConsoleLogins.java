@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,12 +32,13 @@ public final class ConsoleLogins {
     private static final Pattern OWN_PAGE = Pattern
             .compile("(?!log(in|out))[a-z-]{1,40}(\\?[\\w%&=.*-]{0,2000})?");
     private static final Pattern VERIFIER_AND_PAGE = Pattern.compile("(\\p{XDigit}{64}):(.*)");
-    private static final String BEARER = "Bearer ";
     private static final Duration TIME_AT_PROVIDER = Duration.ofMinutes(15);
 
     private final ConsoleApplication pages;
     private final Optional<OidcFlow> oidc;
     private final SessionStore sessions;
+    private final SessionRenewals renewals;
+    private final Clock clock;
     private final LoginCookie sessionCookie;
     private final LoginCookie oidcCookie;
 
@@ -45,6 +47,8 @@ public final class ConsoleLogins {
         this.pages = pages;
         this.oidc = oidc;
         sessions = new SessionStore(clock);
+        renewals = new SessionRenewals(sessions);
+        this.clock = clock;
         boolean isSecure = endpoint.hasTls() || oidc.filter(OidcFlow::isBehindTls).isPresent();
         // Nodes on one host get each other's cookies.
         sessionCookie = new LoginCookie("tidemark-" + Href.encode(nodeName), isSecure, Optional.empty());
@@ -75,20 +79,47 @@ public final class ConsoleLogins {
     }
 
     private CompletableFuture<AdmittedRequest> bySession(RequestHead request, RequestLogin login) {
-        String token = sessionCookie.read(request);
-        String credentials = sessions.credentials(token).orElse(null);
-        if (credentials == null)
+        SessionSecrets secrets = sessions.secrets(sessionCookie.read(request)).orElse(null);
+        if (secrets == null)
             return answer(toLogin(request, "login"));
-        return login.again(credentials).thenApply(caller -> toPages(request, caller, true))
-                .exceptionallyCompose(failure -> {
-                    if (HttpRefusal.of(failure).status() != 401)
-                        return CompletableFuture.failedFuture(failure);
-                    // An expired token stays, so that the reload after a refused poll goes straight to the provider.
-                    if (credentials.startsWith(BEARER))
-                        return answer(toLogin(request, "login-oidc"));
-                    sessions.close(token);
-                    return answer(toLogin(request, "login"));
+        return secrets.isRenewable() && clock.monotonicMs() >= secrets.renewAtMs()
+                ? afterRenewal(request, login, secrets)
+                : check(request, login, secrets, () -> secrets.isRenewable()
+                        ? afterRenewal(request, login, secrets) : afterExpiry(request, secrets));
+    }
+
+    private CompletableFuture<AdmittedRequest> check(RequestHead request, RequestLogin login,
+            SessionSecrets secrets, Supplier<CompletableFuture<AdmittedRequest>> ifRefused) {
+        return login.again(secrets.credentials()).thenApply(caller -> toPages(request, caller, true))
+                .exceptionallyCompose(failure -> HttpRefusal.of(failure).status() == 401 ? ifRefused.get()
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** If the provider is unavailable, the old token serves for as long as it is valid. */
+    private CompletableFuture<AdmittedRequest> afterRenewal(RequestHead request, RequestLogin login,
+            SessionSecrets old) {
+        return renewals
+                .renew(sessionCookie.read(request), old, each -> oidc.orElseThrow().refresh(each, login.loop()))
+                .thenCompose(renewed -> {
+                    SessionSecrets next = renewed.secrets().orElse(null);
+                    if (next == null)
+                        return answer(toLogin(request, "login"));
+                    return check(request, login, next, () -> renewed.outage().isEmpty() ? afterExpiry(request, next)
+                            : answer(Replies.text(502,
+                                    "Nothing was changed; try again. Failed to renew the login at console.oidc.token.url: "
+                                            + renewed.outage().get())));
                 });
+    }
+
+    private CompletableFuture<AdmittedRequest> afterExpiry(RequestHead request, SessionSecrets refused) {
+        String token = sessionCookie.read(request);
+        if (!refused.credentials().startsWith(OidcFlow.BEARER)) {
+            sessions.close(token);
+            return answer(toLogin(request, "login"));
+        }
+        // An expired token stays, so that the reload after a refused poll goes straight to the provider.
+        sessions.replace(token, SessionSecrets.of(refused.credentials()));
+        return answer(toLogin(request, "login-oidc"));
     }
 
     private static HttpReply toLogin(RequestHead request, String route) {
@@ -105,7 +136,7 @@ public final class ConsoleLogins {
         try {
             Map<String, List<String>> fields = Visit.fields(body);
             return open(request, login, next,
-                    OidcFlow.basic(first(fields, "user"), first(fields, "password")));
+                    SessionSecrets.of(OidcFlow.basic(first(fields, "user"), first(fields, "password"))));
         } catch (CommandException e) {
             return completedFuture(form(login, next, 400, String.valueOf(e.getMessage())));
         }
@@ -129,18 +160,18 @@ public final class ConsoleLogins {
                     "The identity provider has refused the login: " + first(request.query(), "error") + " "
                             + first(request.query(), "error_description")));
         return oidc.get().redeem(first(request.query(), "code"), begun.group(1), login.loop())
-                .thenCompose(token -> open(request, login, next, BEARER + token))
+                .thenCompose(secrets -> open(request, login, next, secrets))
                 .exceptionally(failure -> form(login, next, 502,
                         "Failed to get a token from console.oidc.token.url: " + OidcFlow.reason(failure)));
     }
 
     private CompletableFuture<HttpReply> open(RequestHead request, RequestLogin login, String next,
-            String credentials) {
-        return login.by(credentials).thenApply(caller -> {
+            SessionSecrets secrets) {
+        return login.by(secrets.credentials()).thenApply(caller -> {
             caller.auditChange("Console", "logs in");
             sessions.close(sessionCookie.read(request));
             return sessionCookie.setAndRedirect(request,
-                    sessions.open(caller.principal().getName(), credentials), next);
+                    sessions.open(caller.principal().getName(), secrets), next);
         }).exceptionally(failure -> {
             HttpRefusal refusal = HttpRefusal.of(failure);
             // With 401 the browser would show its own dialog.

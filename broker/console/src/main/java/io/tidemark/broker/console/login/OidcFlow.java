@@ -3,6 +3,7 @@ package io.tidemark.broker.console.login;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.cli.registry.RestJson;
+import io.tidemark.common.port.Clock;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -19,17 +20,33 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Gets an access token by an authorization code with PKCE (RFC 6749, 7636). The browser keeps the verifier meanwhile. */
+/**
+ * Gets an access token by an authorization code with PKCE, or by a refresh token (RFC 6749, 7636). The browser keeps the
+ * verifier meanwhile.
+ */
 public final class OidcFlow {
     private static final int MAX_EXCHANGES = 32;
     private static final int MAX_RESPONSE_BYTES = 64 << 10;
     private static final int TIMEOUT_S = 10;
+    private static final int RENEWAL_MARGIN_MS = 30_000;
+    static final String BEARER = "Bearer ";
+
+    /** Thrown if the provider has refused a grant, so that sending it again is of no use (RFC 6749, 5.2). */
+    static final class GrantRefusal extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        GrantRefusal(String message) {
+            super(message);
+        }
+    }
 
     private final OidcProvider provider;
+    private final Clock clock;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private int exchanges;
 
-    public OidcFlow(OidcProvider provider) {
+    public OidcFlow(OidcProvider provider, Clock clock) {
+        this.clock = clock;
         this.provider = provider;
     }
 
@@ -60,25 +77,34 @@ public final class OidcFlow {
                 provider.redirectUri());
     }
 
-    /** Returns the access token for a code. Called, and completes, on the event loop. */
-    CompletableFuture<String> redeem(String code, String verifier, Executor loop) {
+    /** Returns the tokens for a code. Called, and completes, on the event loop. */
+    CompletableFuture<SessionSecrets> redeem(String code, String verifier, Executor loop) {
+        return exchange(parameters().with("grant_type", "authorization_code").with("code", code)
+                .with("code_verifier", verifier), "", loop);
+    }
+
+    /** The same for a refresh token, which stays in use unless the provider sends another. */
+    CompletableFuture<SessionSecrets> refresh(String refreshToken, Executor loop) {
+        return exchange(parameters().without("redirect_uri").with("grant_type", "refresh_token")
+                .with("refresh_token", refreshToken), refreshToken, loop);
+    }
+
+    private CompletableFuture<SessionSecrets> exchange(Href form, String refreshToken, Executor loop) {
         if (exchanges == MAX_EXCHANGES)
             return CompletableFuture.failedFuture(new IOException("too many logins are in progress"));
-        var response = http.sendAsync(tokenRequest(code, verifier),
+        var response = http.sendAsync(tokenRequest(form),
                 BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         exchanges++;
-        return response.thenApply(OidcFlow::accessToken).orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
+        return response.thenApply(each -> secrets(each, refreshToken)).orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
                 .whenCompleteAsync((_, _) -> {
                     response.cancel(true);
                     exchanges--;
                 }, loop);
     }
 
-    private HttpRequest tokenRequest(String code, String verifier) {
+    private HttpRequest tokenRequest(Href form) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(provider.tokenUrl()))
                 .headers("Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json");
-        Href form = parameters().with("grant_type", "authorization_code").with("code", code)
-                .with("code_verifier", verifier);
         if (provider.clientSecret().isPresent()) {
             request.header("Authorization", basic(Href.encode(provider.clientId()),
                     Href.encode(provider.clientSecret().get().reveal())));
@@ -88,7 +114,7 @@ public final class OidcFlow {
         return request.POST(HttpRequest.BodyPublishers.ofString(form.query())).build();
     }
 
-    /** Describes why a stage after {@link #redeem} has failed. */
+    /** Describes why a stage after {@link #redeem} or {@link #refresh} has failed. */
     static String reason(Throwable failure) {
         return switch (Objects.requireNonNullElse(failure.getCause(), failure)) {
             case ConnectException _ -> "this node cannot connect to it";
@@ -97,18 +123,25 @@ public final class OidcFlow {
         };
     }
 
-    private static String accessToken(HttpResponse<byte[]> response) {
+    private SessionSecrets secrets(HttpResponse<byte[]> response, String refreshToken) {
         JsonNode body;
         try {
             body = RestJson.parse(response.body());
         } catch (IOException notJson) {
             body = RestJson.object();
         }
-        if (response.statusCode() != 200 || !body.path("access_token").isTextual())
-            throw new CompletionException(new IOException(
-                    "HTTP status " + response.statusCode() + " " + body.path("error").asText() + " "
-                            + body.path("error_description").asText()));
-        return body.path("access_token").asText();
+        int status = response.statusCode();
+        if (status != 200 || !body.path("access_token").isTextual()) {
+            String message = "HTTP status " + status + " " + body.path("error").asText() + " "
+                    + body.path("error_description").asText();
+            throw new CompletionException(status == 400 || status == 401 || status == 403
+                    ? new GrantRefusal(message) : new IOException(message));
+        }
+        long validMs = Math.min(TimeUnit.SECONDS.toMillis(body.path("expires_in").asLong()), SessionStore.LIFETIME_MS);
+        String next = body.path("refresh_token").asText("");
+        return new SessionSecrets(BEARER + body.path("access_token").asText(),
+                next.isEmpty() ? refreshToken : next, validMs <= 0 ? SessionSecrets.NEVER
+                        : clock.monotonicMs() + validMs - Math.min(RENEWAL_MARGIN_MS, validMs / 2));
     }
 
     static String basic(String user, String password) {

@@ -4,14 +4,16 @@
 @param ProduceForm view
 @template.ui.heading(title = "Produce to " + view.topic(), parent = MenuItem.TOPICS)
 @template.ui.form(action = Href.to("produce").with("topic", view.topic()), button = "Send", cancel = Href.to("records").with("topic", view.topic()), content = @`
+  @if(!view.failure().isEmpty())<p class="note warn">Check the formats, since the topic's own could not be found out: ${view.failure()}</p>@endif
+  <label>Key<input class="mono" name="key" placeholder="None" autofocus></label>
   <div class="columns">
-    <label>Key<input class="mono" name="key" placeholder="None" autofocus></label>
-    @template.records.format("key")
+    @template.records.format("key", view.key().format())
+    <label>Subject of the key<input name="key-subject" value="${view.key().subject()}" placeholder="${view.topic()}-key"></label>
   </div>
   <label>Value<textarea name="value" rows="8" spellcheck="false"></textarea><small>In a compacted topic, a null value deletes the key.</small></label>
   <div class="columns">
-    @template.records.format("value")
-    <label>Subject of its schema<input name="subject" placeholder="${view.topic()}-value"></label>
+    @template.records.format("value", view.value().format())
+    <label>Subject of the value<input name="subject" value="${view.value().subject()}" placeholder="${view.topic()}-value"></label>
     <label>Headers<textarea name="headers" rows="2" spellcheck="false"></textarea><small>One name=value on each line. A name alone has a null value.</small></label>
     <label>Partition<input name="to-partition" inputmode="numeric" placeholder="By key"></label>
   </div>

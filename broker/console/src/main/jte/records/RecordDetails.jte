@@ -1,8 +1,9 @@
+@import io.tidemark.broker.console.records.FieldFormat
 @import io.tidemark.broker.console.records.RecordPages.RecordDetails
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Paged
 @param RecordDetails view
-!{var record = view.record(); String tab = view.format().isEmpty() ? "decoded" : view.format();}
+!{var record = view.record(); boolean isDecoded = view.format() == FieldFormat.AUTOMATIC; String tab = isDecoded ? "decoded" : view.format().parameter();}
 @template.ui.topicHeading(record.topic(), "Records")
 <dl class="card facts">
   <dt>Partition</dt><dd>${record.partition()}</dd>
@@ -12,14 +13,15 @@
 <section class="card">
   <nav class="tabs" aria-label="Format">
     @template.ui.tab("decoded", record.at("record"), tab)
-    @template.ui.tab("text", record.at("record").with("format", "text"), tab)
-    @template.ui.tab("hex", record.at("record").with("format", "hex"), tab)
+    @for(FieldFormat each : FieldFormat.values())
+      @if(each != FieldFormat.AUTOMATIC)@template.ui.tab(each.parameter(), record.at("record").with("format", each.parameter()), tab)@endif
+    @endfor
     @template.ui.tab("download", record.at("record-export"), tab)
   </nav>
-  @template.records.field("Key", record.key(), 16 << 10)
-  @template.records.field("Value", record.value(), 256 << 10)
+  @template.records.field("Key", record.key(), 16 << 10, isDecoded)
+  @template.records.field("Value", record.value(), 256 << 10, isDecoded)
   @for(var header : record.headers().stream().limit(Paged.ROWS).toList())
-    @template.records.field("Header " + header.name(), header.value(), 4 << 10)
+    @template.records.field("Header " + header.name(), header.value(), 4 << 10, isDecoded)
   @endfor
   @if(record.headers().size() > Paged.ROWS)<p>The download has all ${record.headers().size()} headers.</p>@endif
 </section>

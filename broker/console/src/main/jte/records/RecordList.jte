@@ -19,12 +19,8 @@
       <option value="newest" selected="${view.parameter("order").equals("newest")}">Newest first</option>
       <option value="oldest" selected="${view.parameter("order").equals("oldest")}">Oldest first</option>
     </select>
-    <select name="format" aria-label="Format">
-      <option value="">Automatic format</option>
-      <option value="text" selected="${view.parameter("format").equals("text")}">Text</option>
-      <option value="hex" selected="${view.parameter("format").equals("hex")}">Hex</option>
-    </select>
-    <label class="check"><input type="checkbox" name="hex" checked="${!view.parameter("hex").isEmpty()}">Key in hex</label>
+    @template.records.shownFormat("Show keys as", "key-format", view.keyFormat())
+    @template.records.shownFormat("Show values as", "format", view.valueFormat())
     <label class="check"><input type="checkbox" name="uncommitted" checked="${!view.parameter("uncommitted").isEmpty()}">Uncommitted too</label>
   </div>
 </form>

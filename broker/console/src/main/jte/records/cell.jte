@@ -1,4 +1,3 @@
 @import io.tidemark.broker.console.records.FieldText
-@import io.tidemark.broker.console.web.Formats
 @param FieldText field
-@if(field.size() == 0 && field.text().isEmpty())<span class="badge">empty</span>@elseif(!field.format().equals("text"))<span class="badge">${field.format()}</span> @endif${Formats.name(field.text())}
+@if(field.size() == 0 && field.text().isEmpty())<span class="badge">empty</span>@elseif(!field.format().equals("text"))<span class="badge">${field.format()}</span> @endif<span class="verbatim">${field.preview()}</span>

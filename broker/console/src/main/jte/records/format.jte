@@ -1,8 +1,8 @@
+@import io.tidemark.broker.console.records.InputFormat
 @param String part
+@param InputFormat selected
 <label>Format of the ${part}<select name="${part}-format">
-  <option value="TEXT">Text</option>
-  <option value="SCHEMA">JSON, encoded by its schema</option>
-  <option value="HEX">Hex</option>
-  <option value="EMPTY">Empty</option>
-  <option value="NULL">Null</option>
+  @for(InputFormat each : InputFormat.values())
+    <option value="${each.name()}" selected="${each == selected}">${each.label()}</option>
+  @endfor
 </select></label>

@@ -5,9 +5,9 @@
   <tbody>
     @for(var record : rows.records())
       <tr>
-        <td><a href="${record.at("record").url()}">${record.timestamp() < 0 ? "No timestamp" : Formats.time(record.timestamp())}</a></td>
+        <td><a href="${rows.details(record).url()}">${record.timestamp() < 0 ? "No timestamp" : Formats.time(record.timestamp())}</a></td>
         <td class="number">${record.partition()}</td>
-        <td class="number"><a href="${record.at("record").url()}" tabindex="-1">${record.offset()}</a></td>
+        <td class="number"><a href="${rows.details(record).url()}" tabindex="-1">${record.offset()}</a></td>
         <td class="mono wrap">@template.records.cell(record.key())</td>
         <td class="mono wrap">@template.records.cell(record.value())</td>
       </tr>

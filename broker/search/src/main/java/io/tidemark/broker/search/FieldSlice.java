@@ -2,7 +2,9 @@ package io.tidemark.broker.search;
 
 import com.google.protobuf.ByteString;
 import io.netty.buffer.search.SearchProcessor;
+import io.tidemark.common.text.ReadableText;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import org.apache.kafka.common.utils.internals.ByteUtils;
@@ -21,6 +23,13 @@ final class FieldSlice {
         record.position(record.position() + Math.max(0, length));
     }
 
+    static FieldSlice of(String text) {
+        FieldSlice slice = new FieldSlice();
+        slice.array = text.getBytes(StandardCharsets.UTF_8);
+        slice.length = slice.array.length;
+        return slice;
+    }
+
     /** Returns its size, or -1 for null. */
     int length() {
         return length;
@@ -28,6 +37,15 @@ final class FieldSlice {
 
     boolean is(byte[] wanted) {
         return length == wanted.length && Arrays.equals(array, start, start + length, wanted, 0, length);
+    }
+
+    boolean startsWith(byte first) {
+        return length > 0 && array[start] == first;
+    }
+
+    /** Whether the console shows it as text. */
+    boolean isReadable() {
+        return ReadableText.matches(StandardCharsets.UTF_8.decode(buffer()));
     }
 
     boolean contains(SearchProcessor text) {

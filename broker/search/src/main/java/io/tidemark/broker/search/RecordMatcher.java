@@ -1,7 +1,5 @@
 package io.tidemark.broker.search;
 
-import io.netty.buffer.search.AbstractSearchProcessorFactory;
-import io.netty.buffer.search.SearchProcessor;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.common.schema.SchemaIdFormat;
 import io.tidemark.common.status.ScanFilter;
@@ -16,62 +14,104 @@ final class RecordMatcher {
         MATCH, MISMATCH, UNDECODABLE
     }
 
-    private static final byte[] SCHEMA_HEADER = SchemaIdFormat.VALUE_HEADER.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] KEY_SCHEMA = SchemaIdFormat.KEY_HEADER.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] VALUE_SCHEMA = SchemaIdFormat.VALUE_HEADER.getBytes(StandardCharsets.UTF_8);
 
-    private final byte @Nullable [] key;
+    private final @Nullable SoughtText key;
     private final byte @Nullable [] headerName;
-    private final byte @Nullable [] headerValue;
-    private final @Nullable SearchProcessor text;
+    private final @Nullable SoughtText headerValue;
+    private final @Nullable SoughtText text;
     private final @Nullable JsonField field;
     private final ValueSchemas.JsonDecoder decoder;
+    private boolean decodes;
 
     RecordMatcher(ScanFilter filter, ValueSchemas.JsonDecoder decoder) {
         this.decoder = decoder;
-        key = filter.hasKey() ? filter.getKey().toByteArray() : null;
+        key = filter.hasKey() ? new SoughtText(filter.getKey()) : null;
         headerName = filter.hasHeader() ? filter.getHeader().getName().toByteArray() : null;
-        headerValue = filter.getHeader().hasValue() ? filter.getHeader().getValue().toByteArray() : null;
-        text = filter.getText().isEmpty() ? null : AbstractSearchProcessorFactory
-                .newKmpSearchProcessorFactory(filter.getText().toByteArray()).newSearchProcessor();
+        headerValue = filter.getHeader().hasValue() ? new SoughtText(filter.getHeader().getValue()) : null;
+        text = filter.getText().isEmpty() ? null : new SoughtText(filter.getText());
         field = filter.getFieldPathCount() == 0 ? null
                 : new JsonField(filter.getFieldPathList(), filter.getFieldValue());
+        decodes = field != null;
     }
 
     /** Whether a single record may take long. */
     boolean decodes() {
-        return field != null;
+        return decodes;
+    }
+
+    /** Why a record was {@code UNDECODABLE}. */
+    String undecodableReason() {
+        return field != null ? "the value is not JSON, and no schema decodes it"
+                : "the key or the value names a schema, but cannot be decoded";
     }
 
     FilterResult test(BatchCursor record) {
-        if ((key != null && !record.key().is(key))
-                || (headerName != null && lastHeader(record, headerName, headerValue) < 0)
-                || (text != null && !hasText(record, text)))
-            return FilterResult.MISMATCH;
         try {
-            return field == null || field.isIn(json(record)) ? FilterResult.MATCH : FilterResult.MISMATCH;
+            return (headerName == null || lastHeader(record, headerName, headerValue) >= 0)
+                    && (key == null || hasKey(record, key)) && (text == null || hasText(record, text))
+                    && (field == null
+                            || field.isIn(decoder.toJson(schemaHeader(record, record.value(), VALUE_SCHEMA),
+                                    record.value().buffer()))) ? FilterResult.MATCH : FilterResult.MISMATCH;
         } catch (IOException _) {
             return FilterResult.UNDECODABLE;
         }
     }
 
-    private static int lastHeader(BatchCursor record, byte[] name, byte @Nullable [] value) {
+    private static int lastHeader(BatchCursor record, byte[] name, @Nullable SoughtText value) {
         int index = record.headerCount() - 1;
         while (index >= 0 && !(record.headerName(index).is(name)
-                && (value == null || record.headerValue(index).is(value))))
+                && (value == null || value.isAllOf(record.headerValue(index)))))
             index--;
         return index;
     }
 
-    private static boolean hasText(BatchCursor record, SearchProcessor wanted) {
-        for (int i = 0; i < record.headerCount(); i++) {
-            if (record.headerValue(i).contains(wanted))
-                return true;
-        }
-        return record.key().contains(wanted) || record.value().contains(wanted);
+    private boolean hasKey(BatchCursor record, SoughtText wanted) throws IOException {
+        if (wanted.isAllOf(record.key()))
+            return true;
+        String decoded = wanted.isReadable() ? decode(record, record.key(), KEY_SCHEMA) : null;
+        return decoded != null && wanted.equalsJson(decoded);
     }
 
-    private ByteBuffer json(BatchCursor record) throws IOException {
-        int header = record.value().length() < 0 ? -1 : lastHeader(record, SCHEMA_HEADER, null);
-        return decoder.toJson(header < 0 ? null : record.headerValue(header).buffer(),
-                record.value().buffer());
+    private boolean hasText(BatchCursor record, SoughtText wanted) throws IOException {
+        for (int i = 0; i < record.headerCount(); i++) {
+            if (wanted.isIn(record.headerValue(i)))
+                return true;
+        }
+        return wanted.isIn(record.key()) || wanted.isIn(record.value())
+                || (wanted.isReadable() && hasDecodedText(record, wanted));
+    }
+
+    /** A match in one part counts even if the other cannot be decoded. */
+    private boolean hasDecodedText(BatchCursor record, SoughtText wanted) throws IOException {
+        try {
+            if (isIn(decode(record, record.value(), VALUE_SCHEMA), wanted))
+                return true;
+        } catch (IOException e) {
+            if (isIn(decode(record, record.key(), KEY_SCHEMA), wanted))
+                return true;
+            throw e;
+        }
+        return isIn(decode(record, record.key(), KEY_SCHEMA), wanted);
+    }
+
+    private static boolean isIn(@Nullable String decoded, SoughtText wanted) {
+        return decoded != null && wanted.isIn(FieldSlice.of(decoded));
+    }
+
+    /** Returns null, at little cost, for a part without a schema. */
+    private @Nullable String decode(BatchCursor record, FieldSlice part, byte[] headerOfSchema)
+            throws IOException {
+        ByteBuffer header = schemaHeader(record, part, headerOfSchema);
+        if (header == null && !part.startsWith(SchemaIdFormat.ID_MAGIC))
+            return null;
+        decodes = true;
+        return decoder.toShownText(header, part.buffer());
+    }
+
+    private static @Nullable ByteBuffer schemaHeader(BatchCursor record, FieldSlice part, byte[] name) {
+        int index = part.length() < 0 ? -1 : lastHeader(record, name, null);
+        return index < 0 ? null : record.headerValue(index).buffer();
     }
 }

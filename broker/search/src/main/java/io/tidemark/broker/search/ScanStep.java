@@ -149,7 +149,7 @@ final class ScanStep {
                 case MATCH -> window.add(record.toMatch(request.getPreviewBytes()));
                 case MISMATCH -> window.pass(record.offset() + 1);
                 case UNDECODABLE ->
-                    window.skip(record.offset() + 1, "the value is not JSON, and no schema decodes it");
+                    window.skip(record.offset() + 1, matcher.undecodableReason());
             }
             if (matcher.decodes() && mayStop && isLate())
                 return false;

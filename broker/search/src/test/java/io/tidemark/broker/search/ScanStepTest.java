@@ -3,7 +3,9 @@ package io.tidemark.broker.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.schema.SchemaIdFormat;
 import io.tidemark.common.status.ScanFilter;
 import io.tidemark.common.status.ScanGap;
 import io.tidemark.common.status.ScanHeader;
@@ -12,6 +14,7 @@ import io.tidemark.common.status.ScannedRange;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,6 +31,7 @@ import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -137,6 +141,81 @@ class ScanStepTest {
         assertThat(gaps).singleElement().returns(8L, ScanGap::getFrom).returns(10L, ScanGap::getTo);
     }
 
+    @Test
+    void aKeyAndATextAreFoundAsTheirSchemaDecodesThem() {
+        Header[] tagged = {new RecordHeader(SchemaIdFormat.KEY_HEADER, bytes("guid"))};
+        append(CompressionType.NONE, new SimpleRecord(encoded("{\"id\":42}"), encoded("[\"GOLD\"]")),
+                new SimpleRecord(encoded("{\"id\":421}"), null), new SimpleRecord(encoded("\"ann\""), null),
+                new SimpleRecord(0, encoded("{\"id\":42}", ""), null, tagged));
+
+        assertThat(byKey("{\"id\":42}")).containsExactly(0L, 3L);
+        assertThat(byKey("{ \"id\" : 42 }")).containsExactly(0L, 3L);
+        assertThat(byKey("{\"id\":42")).isEmpty();
+        assertThat(byKey("ann")).containsExactly(2L);
+        assertThat(byKey("\"ann\"")).containsExactly(2L);
+        assertThat(byText("GOLD")).containsExactly(0L);
+        assertThat(byText(":421")).containsExactly(1L);
+        assertThat(gaps).isEmpty();
+    }
+
+    @Test
+    void whatCannotBeDecodedIsAGapUnlessItMatchesElsewhere() {
+        append(CompressionType.NONE, new SimpleRecord(encoded("\"ann\""), encoded("!")),
+                new SimpleRecord(encoded("\"bob\""), encoded("!")));
+
+        assertThat(byText("ann")).containsExactly(0L);
+        assertThat(gaps).singleElement().returns(1L, ScanGap::getFrom).extracting(ScanGap::getReason).asString()
+                .contains("names a schema");
+    }
+
+    @Test
+    void hexAndEscapesFindWhatIsShownInThatWay() {
+        append(CompressionType.NONE, new SimpleRecord(new byte[] {1, 42}, new byte[] {-1, 'a', 'b'}),
+                new SimpleRecord(bytes("ab"), bytes("ab")), new SimpleRecord(bytes("01 2a"), bytes("a\r\n")),
+                new SimpleRecord(0, (byte[]) null, null, new Header[] {new RecordHeader("h", new byte[] {7})}));
+
+        assertThat(byKey("01 2a")).containsExactly(0L, 2L);
+        assertThat(byKey("61 62")).isEmpty();
+        assertThat(byText("61 62")).containsExactly(0L);
+        assertThat(byText("ff")).isEmpty();
+        assertThat(byText("a\\u000d")).containsExactly(2L);
+        assertThat(matches(ScanFilter.newBuilder().setHeader(ScanHeader.newBuilder()
+                .setName(ByteString.copyFromUtf8("h")).setValue(ByteString.copyFromUtf8("07"))))).containsExactly(3L);
+    }
+
+    /** Its payloads are JSON backwards, after a zero unless a header names the schema. "!" is a damaged one. */
+    private static final class ReversingDecoder implements ValueSchemas.JsonDecoder {
+        @Override
+        public ByteBuffer toJson(@Nullable ByteBuffer header, ByteBuffer value) {
+            return value;
+        }
+
+        @Override
+        public String toShownText(@Nullable ByteBuffer header, ByteBuffer data) throws IOException {
+            String json = new StringBuilder(StandardCharsets.UTF_8.decode(data.position(header == null ? 1 : 0)))
+                    .reverse().toString();
+            if (json.equals("!"))
+                throw new IOException("damaged");
+            return json;
+        }
+    }
+
+    private static byte[] encoded(String json) {
+        return encoded(json, "\0");
+    }
+
+    private static byte[] encoded(String json, String prefix) {
+        return bytes(prefix + new StringBuilder(json).reverse());
+    }
+
+    private List<Long> byKey(String key) {
+        return matches(ScanFilter.newBuilder().setKey(ByteString.copyFromUtf8(key)));
+    }
+
+    private List<Long> byText(String text) {
+        return matches(ScanFilter.newBuilder().setText(ByteString.copyFromUtf8(text)));
+    }
+
     private List<Long> matches(ScanFilter.Builder filter) {
         return search(ScanRequest.newBuilder().setFilter(filter), this::read, 0, end);
     }
@@ -156,7 +235,7 @@ class ScanStepTest {
     private ScannedRange step(ScanRequest.Builder request, BatchSource source, long from, long to) {
         request.clearRanges().addRangesBuilder().setFrom(from).setTo(to);
         return new ScanStep(request.build(), source,
-                new RecordMatcher(request.getFilter(), (_, value) -> value), clock, MAX_BATCH_BYTES).run()
+                new RecordMatcher(request.getFilter(), new ReversingDecoder()), clock, MAX_BATCH_BYTES).run()
                 .getRanges(0);
     }
 

@@ -83,14 +83,18 @@ public final class PayloadDecoder {
         }
     }
 
+    /** Returns a version that has the schema of a payload. */
+    public Optional<RegisteredVersion> find(TaggedPayload tagged) throws CommandException {
+        return tagged.guid() == null ? registry.findById(tagged.id(), subject)
+                : registry.findByGuid(tagged.guid());
+    }
+
     private Optional<WriterSchema> load(TaggedPayload tagged) throws CommandException {
         if (cachedChars > MAX_CACHED_CHARS) {
             cache.clear();
             cachedChars = 0;
         }
-        Optional<RegisteredVersion> found = counted(
-                tagged.guid() == null ? registry.findById(tagged.id(), subject)
-                        : registry.findByGuid(tagged.guid()));
+        Optional<RegisteredVersion> found = counted(find(tagged));
         if (found.isEmpty())
             return Optional.empty();
         RegisteredVersion version = found.get();

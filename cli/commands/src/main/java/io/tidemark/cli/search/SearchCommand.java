@@ -48,13 +48,13 @@ public final class SearchCommand extends ConnectingCommand {
     @Parameters(paramLabel = "TOPIC")
     private String topic;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "The whole key.")
+    @Option(names = "--key", paramLabel = "KEY", description = "The whole key, or the JSON that its schema decodes.")
     private @Nullable String key;
 
     @Option(names = "--hex", description = "The key is given in hex.")
     private boolean isKeyHex;
 
-    @Option(names = "--text", paramLabel = "TEXT", description = "A part of the key, the value or a header's value. Case matters.")
+    @Option(names = "--text", paramLabel = "TEXT", description = "A part of the key, the value or a header's value, also as a schema decodes it. Case matters.")
     private @Nullable String text;
 
     @Option(names = "--header", paramLabel = "NAME[=VALUE]", description = "A header.")

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
+import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.search.RecordMatcher.FilterResult;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.Position;
@@ -24,6 +25,7 @@ import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -33,6 +35,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /** What users type to search, consume and produce: filters, positions, cursors, and records as JSON. */
@@ -84,14 +87,30 @@ public final class FilterFuzzer implements FuzzTarget {
         BatchCursor cursor = new BatchCursor(Integer.MAX_VALUE);
         cursor.open(new RecordBatch().wrap(MemoryRecords.withRecords(Compression.NONE, record).buffer(), 0));
         cursor.next();
-        return new RecordMatcher(filter, (_, plain) -> plain).test(cursor);
+        return new RecordMatcher(filter, new WithoutSchemas()).test(cursor);
+    }
+
+    private static final class WithoutSchemas implements ValueSchemas.JsonDecoder {
+        @Override
+        public ByteBuffer toJson(@Nullable ByteBuffer header, ByteBuffer value) {
+            return value;
+        }
+
+        @Override
+        public @Nullable String toShownText(@Nullable ByteBuffer header, ByteBuffer data) {
+            return null;
+        }
     }
 
     private static void checkText(ScanFilter filter, byte[] value) throws IOException {
         boolean isContained = Stream
                 .of(filter.getKey(), filter.getHeader().getValue(), ByteString.copyFrom(value))
                 .anyMatch(each -> each.toString(ISO_8859_1).contains(filter.getText().toString(ISO_8859_1)));
-        assertThat(search(filter, value)).isEqualTo(isContained ? FilterResult.MATCH : FilterResult.MISMATCH);
+        FilterResult result = search(filter, value);
+        // Hex and escapes also stand for other bytes.
+        if (isContained || !filter.getText().toStringUtf8()
+                .matches("(?s)\\p{XDigit}{2}(?: \\p{XDigit}{2})++|.*\\\\u\\p{XDigit}{4}.*"))
+            assertThat(result).isEqualTo(isContained ? FilterResult.MATCH : FilterResult.MISMATCH);
     }
 
     /** Compares the search with a walk of the value's tree, unless that leads to numbers. */

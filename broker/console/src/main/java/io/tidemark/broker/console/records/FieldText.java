@@ -5,9 +5,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.common.text.TextEncoding;
+import io.tidemark.common.text.ReadableText;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
@@ -23,35 +24,56 @@ import org.jspecify.annotations.Nullable;
  */
 public record FieldText(String text, String format, int size, String problem) {
     private static final int MAX_INDENTS = 20;
+    private static final int MAX_PREVIEW_CHARS = 250;
+    private static final int MAX_PREVIEW_LINES = 6;
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_INDENTS).build())
             .build();
 
     /** Shows bytes, which may be the first of {@code size}, in the wanted format, or else in the one that suits them. */
-    static FieldText of(byte @Nullable [] bytes, int size, String wanted, String problem) {
+    static FieldText of(byte @Nullable [] bytes, int size, FieldFormat wanted, String problem) {
         if (bytes == null)
             return new FieldText("", "null", -1, "");
+        if (wanted.isInteger())
+            return size == wanted.integerBytes() && bytes.length == size
+                    ? new FieldText(new BigInteger(bytes).toString(), wanted.parameter(), size, "")
+                    : of(bytes, size, FieldFormat.AUTOMATIC,
+                            "a " + wanted.label() + " has " + wanted.integerBytes() + " bytes");
         String text = new String(bytes, StandardCharsets.UTF_8);
         // A cut may have split the last character.
-        boolean isText = text.chars().limit(Math.max(0, text.length() - (bytes.length < size ? 1 : 0)))
-                .noneMatch(
-                        each -> each == TextEncoding.MALFORMED || (each < ' ' && "\t\r\n".indexOf(each) < 0));
-        return wanted.equals("text") || (isText && !wanted.equals("hex"))
+        boolean isText = ReadableText
+                .matches(text.substring(0, Math.max(0, text.length() - (bytes.length < size ? 1 : 0))));
+        return wanted == FieldFormat.TEXT || (isText && wanted != FieldFormat.HEX)
                 ? new FieldText(text, "text", size, problem)
                 : new FieldText(HexFormat.ofDelimiter(" ").formatHex(bytes), "hex", size, problem);
     }
 
-    /** Returns the start of the text with its invisible characters escaped, and indented if it is JSON. */
-    public String lines(int maxChars) {
-        String shown = text.length() > maxChars
-                ? text.substring(0, maxChars) + "\n... (the download has all of it)" : indented();
+    /** Returns the start of the text for a list, with its white space, and its invisible characters escaped. */
+    public String preview() {
+        String start = Stream.of(text.substring(0, Math.min(text.length(), MAX_PREVIEW_CHARS)).split("\n", -1))
+                .limit(MAX_PREVIEW_LINES).collect(Collectors.joining("\n"));
+        return escape(start) + (start.length() < text.length() ? "..." : "");
+    }
+
+    /** Returns the start of the text with its invisible characters escaped, and indented if {@link #isIndented}. */
+    public String lines(int maxChars, boolean mayIndent) {
+        return escape(text.length() > maxChars ? text.substring(0, maxChars) + "\n... (the download has all of it)"
+                : mayIndent ? indented() : text);
+    }
+
+    /** Whether it is JSON that indenting changes. */
+    public boolean isIndented(int maxChars, boolean mayIndent) {
+        return mayIndent && text.length() <= maxChars && !indented().equals(text);
+    }
+
+    private static String escape(String shown) {
         return Stream.of(shown.split("\n", -1)).map(ConsoleText::escape).collect(Collectors.joining("\n"));
     }
 
-    /** Copies numbers as they are written, and keeps repeated names. */
+    /** Copies numbers as they are written, and keeps repeated names. JSON that has lines already stays as it is. */
     private String indented() {
-        if (!text.startsWith("{") && !text.startsWith("["))
+        if ((!text.startsWith("{") && !text.startsWith("[")) || text.contains("\n"))
             return text;
         StringWriter result = new StringWriter();
         try (JsonParser in = JSON.createParser(text);

@@ -13,6 +13,7 @@ import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.Position;
+import io.tidemark.cli.record.RecordPart;
 import io.tidemark.cli.search.SearchCursor;
 import io.tidemark.cli.search.SearchCursor.Span;
 import io.tidemark.cli.search.TopicSearch;
@@ -31,7 +32,7 @@ public final class RecordListPages {
     private static final int BROWSE_MS = 3_000;
     private static final int SEARCH_MS = 200;
 
-    public record RecordList(String topic, Href query, View rows) implements View {
+    public record RecordList(String topic, Href query, FieldFormat keyFormat, FieldFormat valueFormat, View rows) implements View {
         public String parameter(String name) {
             return query.parameters().getOrDefault(name, "");
         }
@@ -46,6 +47,16 @@ public final class RecordListPages {
             SearchCursor cursor, Href query, int shown, boolean isStopped) implements View {
         public boolean isRunning() {
             return !isStopped && cursor.left() > 0 && shown < Paged.ROWS;
+        }
+
+        /** Returns the page of a record, in the formats of the list. */
+        public Href details(RecordText record) {
+            Href page = record.at("record");
+            for (String name : List.of("format", "key-format")) {
+                if (query.parameters().containsKey(name))
+                    page = page.with(name, query.parameters().get(name));
+            }
+            return page;
         }
 
         public Href at(String route) {
@@ -76,7 +87,8 @@ public final class RecordListPages {
             rows = new QueryFailure(String.valueOf(e.getMessage()));
         }
         return new FullPage(MenuItem.TOPICS, visit.require("topic"),
-                new RecordList(visit.require("topic"), visit.here(), rows));
+                new RecordList(visit.require("topic"), visit.here(), new RecordQuery(visit).keyFormat(),
+ FieldFormat.of(visit, RecordPart.VALUE), rows));
     }
 
     private static View rows(Visit visit) throws CommandException {

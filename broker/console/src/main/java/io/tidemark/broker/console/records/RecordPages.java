@@ -1,6 +1,7 @@
 package io.tidemark.broker.console.records;
 
 import io.tidemark.broker.console.records.RecordTexts.RecordText;
+import io.tidemark.broker.console.records.TopicFormats.FormatGuess;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.MenuItem;
 import io.tidemark.broker.console.web.PageResult;
@@ -18,7 +19,6 @@ import io.tidemark.cli.registry.PayloadEncoder;
 import io.tidemark.cli.registry.VersionName;
 import io.tidemark.cli.search.SearchCursor;
 import io.tidemark.cli.search.SearchCursor.Span;
-import io.tidemark.cli.search.SearchFilters;
 import io.tidemark.cli.search.TopicSearch;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.schema.SchemaLimits;
@@ -54,28 +54,40 @@ public final class RecordPages {
             false, ProducerConfig.RETRIES_CONFIG, 0, ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
             RecordExport.MAX_CHARS);
 
-    public record RecordDetails(RecordText record, Uuid topicId, String format) implements View {}
+    public record RecordDetails(RecordText record, Uuid topicId, FieldFormat format) implements View {}
 
-    public record ProduceForm(String topic) implements View {}
-
-    /** How a key or a value is typed. */
-    public enum InputFormat {
-        TEXT, HEX, SCHEMA, EMPTY, NULL
-    }
+    /** {@code failure} says why the preselected formats may be wrong. */
+    public record ProduceForm(String topic, FormatGuess key, FormatGuess value, String failure) implements View {}
 
     private RecordPages() {}
 
     public static void addTo(Routes routes) {
         routes.page("record",
                 visit -> new FullPage(MenuItem.TOPICS, visit.require("topic"), new RecordDetails(
-                        new RecordTexts(visit).of(read(visit)), source(visit), visit.text("format"))));
+                        new RecordTexts(visit).of(read(visit)), source(visit), FieldFormat.of(visit, RecordPart.VALUE))));
         routes.page("record-export", visit -> new RecordExport(visit).add(read(visit)).finish());
         routes.action("record-resend", RecordPages::resend);
-        routes.page("produce", visit -> new FullPage(MenuItem.TOPICS, "Produce",
-                new ProduceForm(visit.cluster().topic(visit.require("topic"), AclOperation.WRITE).name())));
-        routes.action("produce",
-                visit -> send(visit, new ProducerRecord<>(visit.require("topic"), targetPartition(visit),
-                        input(visit, RecordPart.KEY), input(visit, RecordPart.VALUE), headers(visit))));
+        routes.page("produce", RecordPages::form);
+        routes.action("produce", RecordPages::produce);
+    }
+
+    private static PageResult form(Visit visit) throws CommandException {
+        String topic = visit.cluster().topic(visit.require("topic"), AclOperation.WRITE).name();
+        TopicFormats formats = new TopicFormats(visit, topic);
+        return new FullPage(MenuItem.TOPICS, "Produce", new ProduceForm(topic, formats.guess(RecordPart.KEY),
+                formats.guess(RecordPart.VALUE), formats.failure()));
+    }
+
+    private static PageResult produce(Visit visit) throws CommandException {
+        String topic = visit.cluster().topic(visit.require("topic"), AclOperation.WRITE).name();
+        SeeOther list = send(visit, new ProducerRecord<>(topic, targetPartition(visit),
+                input(visit, RecordPart.KEY), input(visit, RecordPart.VALUE), headers(visit)));
+        FieldFormat ofKeys = format(visit, RecordPart.KEY).shownAs();
+        FieldFormat ofValues = format(visit, RecordPart.VALUE).shownAs();
+        // The automatic format would show an integer in hex.
+        return !ofKeys.isInteger() && !ofValues.isInteger() ? list
+                : new SeeOther(list.target().with("key-format", ofKeys.isInteger() ? ofKeys.parameter() : "")
+                        .with("format", ofValues.isInteger() ? ofValues.parameter() : ""), list.notice());
     }
 
     private static Uuid source(Visit visit) throws CommandException {
@@ -127,24 +139,30 @@ public final class RecordPages {
         return visit.number("to-partition", 0, Integer.MAX_VALUE).map(Long::intValue).orElse(null);
     }
 
+    private static InputFormat format(Visit visit, RecordPart part) throws CommandException {
+        return visit.choice(part.label() + "-format", EnumSet.allOf(InputFormat.class));
+    }
+
     private static byte @Nullable [] input(Visit visit, RecordPart part) throws CommandException {
         // A form sends each line break as CRLF.
         String text = visit.text(part.label()).replace("\r\n", "\n");
-        InputFormat format = visit.choice(part.label() + "-format", EnumSet.allOf(InputFormat.class));
+        InputFormat format = format(visit, part);
+        String subject = visit.text(part == RecordPart.KEY ? "key-subject" : "subject").strip();
         if (!text.isEmpty() && (format == InputFormat.NULL || format == InputFormat.EMPTY))
             throw new CommandException("Clear the " + part.label() + ", or choose another format for it");
+        if (text.isEmpty() && part == RecordPart.KEY && format != InputFormat.EMPTY)
+            return null;
+        if (!subject.isEmpty() && format != InputFormat.SCHEMA && format != InputFormat.NULL)
+            throw new CommandException("Nothing was sent: the format '%s' would not encode the %s by '%s'. Choose '%s', or clear the subject"
+                    .formatted(format.label(), part.label(), subject, InputFormat.SCHEMA.label()));
         return switch (format) {
-            case TEXT ->
-                text.isEmpty() && part == RecordPart.KEY ? null : text.getBytes(StandardCharsets.UTF_8);
-            case HEX, EMPTY -> SearchFilters.hex(text);
-            case SCHEMA -> encode(visit, part, text);
+            case TEXT, HEX, INT32, INT64, EMPTY -> format.shownAs().parse(text);
+            case SCHEMA -> encode(visit, part, subject.isEmpty() ? visit.text("topic") + "-" + part.label() : subject, text);
             case NULL -> null;
         };
     }
 
-    private static byte[] encode(Visit visit, RecordPart part, String json) throws CommandException {
-        String subject = part == RecordPart.VALUE && visit.flag("subject") ? visit.text("subject")
-                : visit.text("topic") + "-" + part.label();
+    private static byte[] encode(Visit visit, RecordPart part, String subject, String json) throws CommandException {
         try {
             return new PayloadEncoder(visit.registryForParsing(),
                     new VersionName(subject, VersionName.LATEST), null).encode(part,
@@ -163,7 +181,7 @@ public final class RecordPages {
                 .toList();
     }
 
-    private static PageResult send(Visit visit, ProducerRecord<byte[], byte[]> record)
+    private static SeeOther send(Visit visit, ProducerRecord<byte[], byte[]> record)
             throws CommandException {
         if (record.topic().equals(RegistryTopic.NAME))
             throw new CommandException(

@@ -1,9 +1,11 @@
 package io.tidemark.broker.console.records;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.Position;
 import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.cli.record.RecordPart;
 import io.tidemark.cli.search.SearchBounds;
 import io.tidemark.cli.search.SearchCursor;
 import io.tidemark.cli.search.SearchFilters;
@@ -25,10 +27,24 @@ record RecordQuery(Visit visit) {
     /** The cursor of so many fits into a URL. */
     private static final int MAX_PARTITIONS = 200;
     private static final Pattern PARTITIONS = Pattern.compile("(\\d{1,9})(?:-(\\d{1,9}))?");
+    private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+    private static final Pattern HEX = Pattern.compile("\\p{XDigit}{2}(?: \\p{XDigit}{2})*+");
 
+    /** Takes the key in the format of keys, and the text in that of values if it is valid there. */
     ScanFilter filter() throws CommandException {
-        return SearchFilters.of(given("key"), visit.flag("hex"), given("text"), given("header"),
-                given("field"));
+        ScanFilter.Builder filter = SearchFilters
+                .of(given("key"), false, given("text"), given("header"), given("field")).toBuilder();
+        if (filter.hasKey())
+            filter.setKey(ByteString.copyFrom(keyFormat().parse(visit.text("key"))));
+        FieldFormat ofValues = FieldFormat.of(visit, RecordPart.VALUE);
+        if ((ofValues.isInteger() && INTEGER.matcher(visit.text("text")).matches())
+                || (ofValues == FieldFormat.HEX && HEX.matcher(visit.text("text")).matches()))
+            filter.setText(ByteString.copyFrom(ofValues.parse(visit.text("text"))));
+        return filter.build();
+    }
+
+    FieldFormat keyFormat() {
+        return visit.flag("hex") ? FieldFormat.HEX : FieldFormat.named(visit.text("key-format"));
     }
 
     private @Nullable String given(String name) {

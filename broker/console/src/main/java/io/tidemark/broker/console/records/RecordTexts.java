@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Decodes the records of one visit, in the format of its parameter {@code format}. */
+/** Decodes the records of one visit, in the formats of its parameters. */
 public final class RecordTexts {
     public record HeaderText(String name, FieldText value) {}
 
@@ -25,7 +25,8 @@ public final class RecordTexts {
         }
     }
 
-    private final String format;
+    private final FieldFormat keyFormat;
+    private final FieldFormat valueFormat;
     private final PayloadDecoder keys;
     private final PayloadDecoder values;
     /** Once the registry has failed, it is not asked again for each record. */
@@ -33,12 +34,14 @@ public final class RecordTexts {
 
     RecordTexts(Visit visit) {
         RegistryClient registry = visit.registryForParsing();
-        format = visit.text("format");
+        keyFormat = FieldFormat.of(visit, RecordPart.KEY);
+        valueFormat = FieldFormat.of(visit, RecordPart.VALUE);
         keys = new PayloadDecoder(registry, visit.text("topic"), RecordPart.KEY);
         values = new PayloadDecoder(registry, visit.text("topic"), RecordPart.VALUE);
     }
 
     RecordText of(ConsumerRecord<byte[], byte[]> record) {
+        FieldFormat format = valueFormat.isInteger() ? FieldFormat.AUTOMATIC : valueFormat;
         FieldText value = field(record, RecordPart.VALUE, record.serializedValueSize(), values);
         return new RecordText(record.topic(), record.partition(), record.offset(), record.timestamp(),
                 field(record, RecordPart.KEY, record.serializedKeySize(), keys), value,
@@ -53,8 +56,9 @@ public final class RecordTexts {
     private FieldText field(ConsumerRecord<byte[], byte[]> record, RecordPart part, int size,
             PayloadDecoder decoder) {
         byte[] bytes = part.of(record);
+        FieldFormat format = part == RecordPart.KEY ? keyFormat : valueFormat;
         TaggedPayload tagged = TaggedPayload.of(record, part).orElse(null);
-        if (tagged == null || bytes == null || bytes.length < size || !format.isEmpty())
+        if (tagged == null || bytes == null || bytes.length < size || format != FieldFormat.AUTOMATIC)
             return FieldText.of(bytes, size, format, "");
         try {
             if (registryFailure.isEmpty()) {

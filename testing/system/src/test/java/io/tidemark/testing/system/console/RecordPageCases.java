@@ -86,6 +86,44 @@ class RecordPageCases extends PageCases {
     }
 
     @Test
+    void aTopicWithSchemasIsWrittenAndSearchedAsItIsShown() throws Exception {
+        cluster.createTopic("tiers", 1);
+        cluster.register("tiers-key", "\"int\"");
+        cluster.register("shop.Tier", "{\"type\":\"enum\",\"name\":\"Tier\",\"symbols\":[\"BASIC\",\"GOLD\"]}");
+        browser.open("produce?topic=tiers").fill("Key", "42").fill("Value", "\"GOLD\"")
+                .fill("Subject of the value", "shop.Tier").click("Send").await("Nothing was sent")
+                .fill("Format of the value", "JSON, encoded by its schema").click("Send").await("Wrote offset 0")
+                .click("Produce").fill("Value", "\"BASIC\"").click("Send").await("Wrote offset 1");
+        assertThat(browser.text()).containsPattern("0 1 null schema \\d+ \"BASIC\"");
+
+        browser.open("records?topic=tiers&key=42").await("1 record. Covered all 2", "GOLD")
+                .open("records?topic=tiers&text=BASIC").await("1 record. Covered all 2");
+    }
+
+    @Test
+    void integersAndWhiteSpaceAreWrittenShownAndFound() throws Exception {
+        cluster.createTopic("counts", 1);
+        cluster.register("counts-unrelated", "\"boolean\"");
+        // It begins like a payload of the first schema.
+        String count = Long.toString((1 << 24) + 0xffffff);
+        browser.open("produce?topic=counts").fill("Key", "7").fill("Format of the key", "32-bit integer")
+                .fill("Value", count).fill("Format of the value", "64-bit integer").click("Send")
+                .await("0 0 int32 7 int64 " + count)
+                .click("Produce").fill("Key", "8").fill("Value", "-300").click("Send").await("0 1 int32 8 int64 -300")
+                .fill("Key", "7").click("Search").await("1 record. Covered all 2", count)
+                .fill("Key", "").fill("Text", "-300").click("Search").await("1 record. Covered all 2", "int32 8")
+                .click("1").await("Key int32", "Value int64")
+                .open("records?topic=counts&key=00+00+00+08").await("1 record. Covered all 2")
+                .open("records?topic=counts&text=absent").await("0 records. Covered all 2");
+
+        String spaced = "\n  a\t b ";
+        cluster.produce("counts", spaced);
+        for (String page : List.of("records?topic=counts&from=2", "record?topic=counts&offset=2"))
+            assertThat(browser.open(page).await("a b")
+                    .script("return [...document.querySelectorAll('.verbatim')].at(-1).innerText")).isEqualTo(spaced);
+    }
+
+    @Test
     void aTailThatWasStoppedContinuesWithoutAGap() throws Exception {
         cluster.createTopic("tailed", 2);
         cluster.produce("tailed", "<0>");

@@ -27,7 +27,7 @@
   @if(view.inFlight().problem() != null)<p class="note warn">${view.inFlight().problem()}</p>@endif
   <div class="card table">
     <table>
-      <thead><tr><th>Topic</th><th class="number">Partition</th><th class="number">Offset</th><th class="number">End</th><th class="number">Lag</th><th class="number">Behind</th><th>Read by</th></tr></thead>
+      <thead><tr><th>Topic</th><th class="number">Partition</th><th class="number">Offset</th><th class="number">End</th><th class="number">Lag</th><th class="number">Behind</th><th>Read by</th><th class="change needs-group-read" aria-label="Actions"></th></tr></thead>
       <tbody>
         @for(var each : view.positions().rows())
           !{var id = each.partition(); var inFlight = view.inFlight().partitions().get(id);}
@@ -44,6 +44,7 @@
                 <br><small>${inFlight.getAcquired()} in flight for up to ${Formats.duration(inFlight.getOldestAcquisitionMs())}, ${inFlight.getBackingOff()} backing off, delivered up to ${Formats.count(RecordsInFlight.mostDeliveries(inFlight), "time")}</small>
               @endif
             </td>
+            <td class="number change needs-group-read"><a aria-label="Reset ${id.toString()}" href="${Href.to("group-reset").with("name", view.name()).with("topic", id.topic()).with("partition", id.partition()).url()}">Reset</a></td>
           </tr>
         @endfor
       </tbody>

@@ -13,10 +13,17 @@
   @for(String each : view.missing())<p class="note warn">${each}</p>@endfor
   <div class="card table">
     <table>
-      <thead><tr><th>Name</th><th>Type</th><th>State</th><th class="number">Lag</th><th class="number">Behind</th></tr></thead>
+      <thead>
+        <tr>
+          @template.ui.sortable(view.groups().here(), "Name", "")
+          <th>Type</th><th>State</th>
+          @template.ui.sortable(view.groups().here(), "Lag", "lag")
+          @template.ui.sortable(view.groups().here(), "Behind", "behind")
+        </tr>
+      </thead>
       <tbody>
-        @for(var group : view.groups().rows())
-          !{var lag = view.lags().get(group.groupId());}
+        @for(var row : view.groups().rows())
+          !{var group = row.group(); var lag = row.lag();}
           <tr>
             <td class="name"><a href="${Href.group(group.groupId()).url()}">${Formats.typeable(group.groupId())}</a></td>
             <td>${group.type().map(Object::toString).orElse("")}</td>

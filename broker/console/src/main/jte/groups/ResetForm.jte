@@ -7,7 +7,8 @@
 @template.groups.running(view.members())
 <form class="card form" action="group-reset" hx-get="${Href.to("group-reset").with("name", view.name()).url()}" hx-target="#main" hx-replace-url="true">
   <div class="columns">
-    <label>Topic<select name="topic"><option value="">All of its partitions</option>@for(String each : view.topics())<option selected="${each.equals(view.topic())}">${each}</option>@endfor</select></label>
+    <label>Topic<select name="topic"><option value="">All of its topics</option>@for(String each : view.topics())<option selected="${each.equals(view.topic())}">${each}</option>@endfor</select></label>
+    <label>Partition<input name="partition" value="${view.partition()}" inputmode="numeric" placeholder="All"></label>
     <label>Position<input name="to" value="${view.to()}" required><small>earliest, latest, an offset, a time in UTC, or an age such as 2h.</small></label>
   </div>
   @if(!view.failure().isEmpty())<p class="note bad" role="alert">${view.failure()}</p>@endif

@@ -4,7 +4,9 @@
 @import io.tidemark.broker.console.web.MenuItem
 @param SubjectDetails view
 !{var shown = view.shown();}
-@template.ui.heading(title = shown.subject(), parent = MenuItem.SCHEMAS)
+@template.ui.heading(title = shown.subject(), parent = MenuItem.SCHEMAS, actions = @`
+  <a class="button primary change" href="${Href.to("schema-register").with("subject", shown.subject()).url()}">New version</a>
+`)
 <dl class="stats">
   @template.ui.stat("Version", shown.version() + (shown.deleted() ? " (deleted)" : ""))
   @template.ui.stat("Id", Integer.toString(shown.id()))

@@ -2,7 +2,7 @@
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
 @param SubjectList view
-@template.ui.heading(title = "Schemas")
+@template.ui.heading(title = "Schemas", actions = @`<a class="button primary change" href="schema-register">Register schema</a>`)
 @template.ui.filter(here = view.subjects().here())
 <div id="results" class="card table">
   <table>

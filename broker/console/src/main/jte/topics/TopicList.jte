@@ -9,7 +9,16 @@
 <div id="results" class="card table">
   <table>
     <thead>
-      <tr><th>Name</th><th>State</th><th class="number">Partitions</th><th class="number">Replicas</th><th class="number">Offsets</th><th class="number">Local size</th><th class="number">Remote size</th></tr>
+      !{Href here = view.topics().here();}
+      <tr>
+        @template.ui.sortable(here, "Name", "")
+        <th>State</th>
+        @template.ui.sortable(here, "Partitions", "partitions")
+        <th class="number">Replicas</th>
+        @template.ui.sortable(here, "Offsets", "offsets")
+        @template.ui.sortable(here, "Local size", "size")
+        @template.ui.sortable(here, "Remote size", "remote")
+      </tr>
     </thead>
     <tbody>
       @for(var row : view.topics().rows())

@@ -5,20 +5,14 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
-import io.tidemark.cli.cluster.ResourceSettings;
 import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.admin.DeletedRecords;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,7 +55,7 @@ final class DeleteRecordsCommand extends ConnectingCommand {
         try (ClusterClient clusterClient = options.connect()) {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic, chosen,
                     AclOperation.DELETE);
-            checkPolicy(clusterClient);
+            RecordDeleter.checkPolicy(clusterClient, topic);
             LogOffsets offsets = new LogOffsets(clusterClient);
             List<Deletion> deletions = Deletion.of(offsets.earliest(partitions),
                     offsets.notBeyondEnd(before, partitions));
@@ -70,44 +64,10 @@ final class DeleteRecordsCommand extends ConnectingCommand {
                         "Nothing was deleted: %s of '%s' would be deleted permanently; add --yes to confirm"
                                 .formatted(total(deletions), topic));
             if (!dryRun)
-                delete(clusterClient, deletions);
+                RecordDeleter.delete(clusterClient, topic, deletions);
             print(deletions);
         }
         return 0;
-    }
-
-    /** Checks the topic's policy, as the cluster does, which refuses without a reason. */
-    private void checkPolicy(ClusterClient clusterClient) throws CommandException {
-        if (clusterClient.topic(topic, AclOperation.DELETE).isInternal())
-            throw new CommandException(
-                    "'" + topic + "' is an internal topic, whose records the cluster deletes itself");
-        String policy = ResourceSettings.read(clusterClient, ConfigResource.Type.TOPIC, topic)
-                .get(TopicConfig.CLEANUP_POLICY_CONFIG);
-        if (policy != null && !policy.contains(TopicConfig.CLEANUP_POLICY_DELETE))
-            throw new CommandException(
-                    "'" + topic + "' is compacted, and no record may go before a newer one of "
-                            + "its key; 'tidemark topics alter " + topic
-                            + " --config cleanup.policy=compact,delete' allows it");
-    }
-
-    /** Deletes in all partitions at once; after a failure it says in how many the records are gone. */
-    private void delete(ClusterClient clusterClient, List<Deletion> deletions) throws CommandException {
-        Map<TopicPartition, KafkaFuture<DeletedRecords>> results = clusterClient.admin()
-                .deleteRecords(Deletion.request(topic, deletions)).lowWatermarks();
-        int done = 0;
-        CommandException failure = null;
-        for (Map.Entry<TopicPartition, KafkaFuture<DeletedRecords>> each : results.entrySet()) {
-            try {
-                clusterClient.await(each.getValue());
-                done++;
-            } catch (CommandException e) {
-                failure = new CommandException(
-                        "Partition " + each.getKey().partition() + ": " + e.getMessage(), e);
-            }
-        }
-        if (failure != null)
-            throw new CommandException("Deleted the records in %d of %s; %s".formatted(done,
-                    ConsoleText.count(results.size(), "partition"), failure.getMessage()), failure);
     }
 
     private static String total(List<Deletion> deletions) {

@@ -14,9 +14,9 @@ import org.apache.kafka.common.TopicPartition;
  * @param first the first offset of the log
  * @param before the first offset that stays
  */
-record Deletion(int partition, long first, long before) {
+public record Deletion(int partition, long first, long before) {
     /** Returns the deletions of a topic by partition. */
-    static List<Deletion> of(Map<TopicPartition, Long> first, Map<TopicPartition, Long> before) {
+    public static List<Deletion> of(Map<TopicPartition, Long> first, Map<TopicPartition, Long> before) {
         TreeMap<Integer, Deletion> sorted = new TreeMap<>();
         before.forEach((partition, offset) -> sorted.put(partition.partition(), new Deletion(
                 partition.partition(), Objects.requireNonNull(first.get(partition)), offset)));
@@ -31,7 +31,7 @@ record Deletion(int partition, long first, long before) {
     }
 
     /** The number of offsets that are removed. */
-    long records() {
+    public long records() {
         return Math.max(0, before - first);
     }
 }

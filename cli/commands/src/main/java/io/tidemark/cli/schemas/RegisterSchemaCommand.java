@@ -5,7 +5,6 @@ import io.tidemark.cli.registry.RegisteredVersion;
 import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
 import io.tidemark.cli.registry.SchemaDefinition;
-import io.tidemark.cli.registry.SettingsClient;
 import io.tidemark.cli.show.JsonLines;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,16 +63,10 @@ final class RegisterSchemaCommand extends RegistryCommand {
     /** Fails where a registration would, and returns the version that has the schema already. */
     private Optional<RegisteredVersion> check(RegistryClient registry, SchemaDefinition schema)
             throws CommandException {
-        Optional<RegisteredVersion> existing = registry.lookUp(subject, schema, fileOptions.normalize);
-        if (existing.isPresent())
-            return existing;
-        String mode = registry.settings().effective(subject).path(SettingsClient.MODE).asText();
-        List<String> reasons = mode.equals("READWRITE")
-                ? registry.check(subject, schema, fileOptions.normalize)
-                : List.of("its mode is " + mode);
-        if (!reasons.isEmpty())
+        SchemaCandidate candidate = SchemaCandidate.check(registry, subject, schema, fileOptions.normalize);
+        if (!candidate.objections().isEmpty())
             throw new CommandException(
-                    "'" + subject + "' would refuse the schema: " + String.join("; ", reasons));
-        return Optional.empty();
+                    "'" + subject + "' would refuse the schema: " + String.join("; ", candidate.objections()));
+        return candidate.existing();
     }
 }

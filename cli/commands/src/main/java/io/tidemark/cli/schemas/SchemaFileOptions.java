@@ -17,7 +17,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +30,6 @@ import picocli.CommandLine.Option;
 final class SchemaFileOptions {
 
     private static final int MAX_FILE_BYTES = 4 * SchemaLimits.MAX_TEXT_CHARS;
-    private static final Pattern WITH_VERSION = Pattern.compile("(.+):(?:(\\d{1,9})|latest)");
     private static final Pattern STRING_OR_COMMENT = Pattern.compile(
             "\"(?:[^\"\\\\]++|\\\\.)*+\"?|'(?:[^'\\\\]++|\\\\.)*+'?|//[^\\n]*+|/\\*.*?(?:\\*/|\\z)",
             Pattern.DOTALL);
@@ -53,23 +51,10 @@ final class SchemaFileOptions {
         if (typeName.isEmpty())
             typeName = registry.find(new VersionName(subject, VersionName.LATEST))
                     .map(each -> each.definition().schemaType());
-        List<NamedReference> resolved = new ArrayList<>();
-        for (Map.Entry<String, String> each : references.entrySet()) {
-            NamedReference given = reference(each.getKey(), each.getValue());
-            resolved.add(new NamedReference(given.name(), given.subject(),
-                    registry.require(given.target(subject)).version()));
-        }
+        List<NamedReference> resolved = SchemaCandidate.references(registry, subject, references);
         return new SchemaDefinition(typeName.orElseThrow(() -> new CommandException(
                 "The type of the schema in '" + file + "' is unclear; add --type avro, protobuf or json")),
                 resolved, null, null, text);
-    }
-
-    private static NamedReference reference(String name, String target) {
-        Matcher parts = WITH_VERSION.matcher(target);
-        if (!parts.matches())
-            return new NamedReference(name, target, VersionName.LATEST);
-        return new NamedReference(name, parts.group(1),
-                parts.group(2) == null ? VersionName.LATEST : Integer.parseInt(parts.group(2)));
     }
 
     private static String text(Path file) throws CommandException {

@@ -57,6 +57,8 @@ public final class OverviewPages {
         routes.page("partitions",
                 visit -> new FullPage(MenuItem.PARTITIONS, "Partitions", PartitionMap.read(visit)));
         routes.page("nodes", OverviewPages::nodes);
+        routes.page("broker-configs",
+ visit -> new FullPage(MenuItem.NODES, "Settings", BrokerConfigList.read(visit)));
         routes.page("explain", OverviewPages::explain);
         routes.page("changes", OverviewPages::changes);
     }

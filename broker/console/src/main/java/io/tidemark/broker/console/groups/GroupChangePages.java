@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Resets and deletes groups, and sends their dead letters back. */
@@ -40,7 +41,7 @@ public final class GroupChangePages {
         }
     }
 
-    public record ResetForm(String name, int members, List<String> topics, String topic, String to,
+    public record ResetForm(String name, int members, List<String> topics, String topic, String partition, String to,
             List<OffsetMove> moves, String failure) implements View {}
 
     public record DeleteGroupForm(String name, int members, int partitions) implements View {}
@@ -78,7 +79,7 @@ public final class GroupChangePages {
             failure = String.valueOf(e.getMessage());
         }
         return new FullPage(MenuItem.GROUPS, "Reset offsets", new ResetForm(stored.group(), stored.members(),
-                topics, visit.text("topic"), visit.text("to"), moves, failure));
+                topics, visit.text("topic"), visit.text("partition"), visit.text("to"), moves, failure));
     }
 
     private static List<OffsetMove> moves(Visit visit, Map<TopicPartition, OffsetAndMetadata> before)
@@ -86,8 +87,12 @@ public final class GroupChangePages {
         Optional<Position> to = visit.position("to");
         if (to.isEmpty())
             return List.of();
+        List<Integer> chosen = visit.number("partition", 0, Integer.MAX_VALUE).map(Long::intValue).stream().toList();
+        if (!chosen.isEmpty() && !visit.flag("topic"))
+            throw new CommandException("Choose the topic of the partition");
         Collection<TopicPartition> partitions = visit.flag("topic")
-                ? TopicPartitions.of(visit.cluster().topic(visit.text("topic"))) : before.keySet();
+                ? TopicPartitions.read(visit.cluster(), visit.text("topic"), chosen, AclOperation.DESCRIBE)
+                : before.keySet();
         if (partitions.isEmpty() || partitions.size() > MAX_RESET_PARTITIONS)
             throw new CommandException("The console resets from 1 to " + MAX_RESET_PARTITIONS
                     + " partitions, not " + partitions.size() + "; use 'tidemark groups reset'");

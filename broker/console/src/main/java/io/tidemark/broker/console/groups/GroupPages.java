@@ -18,8 +18,10 @@ import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
@@ -28,9 +30,14 @@ import org.apache.kafka.clients.admin.ListGroupsResult;
 /** Lists all groups, or those of a topic. */
 public final class GroupPages {
     private static final int LIST_TIMEOUT_MS = 5_000;
+    private static final Map<String, ToLongFunction<GroupRow>> COLUMNS = Map.of( //
+            "lag", row -> row.lag().lag(), //
+            "behind", row -> row.lag().behindMs().orElse(-1L));
+
+    public record GroupRow(GroupListing group, TotalLag lag) {}
 
     /** The topic is empty in the list of all groups. */
-    public record GroupTable(String topic, Paged<GroupListing> groups, Map<String, TotalLag> lags,
+    public record GroupTable(String topic, Paged<GroupRow> groups,
             List<String> missing) implements View {}
 
     private GroupPages() {}
@@ -61,12 +68,18 @@ public final class GroupPages {
                 .listGroups(new ListGroupsOptions().timeoutMs(LIST_TIMEOUT_MS));
         cluster.await(listed.errors())
                 .forEach(each -> missing.add("Some groups are missing: " + each.getMessage()));
-        Paged<GroupListing> groups = Paged.byName(visit,
+        List<GroupListing> groups = Paged.filter(visit,
                 cluster.await(listed.valid()).stream().filter(each -> isWanted.test(each.groupId())).toList(),
                 GroupListing::groupId);
-        return new GroupTable(topic, groups,
-                new ProgressReader(cluster, visit.clock(), each -> topic.isEmpty() || topic.equals(each))
-                        .totals(groups.rows()),
-                missing);
+        ProgressReader progress = new ProgressReader(cluster, visit.clock(),
+                each -> topic.isEmpty() || topic.equals(each));
+        return new GroupTable(topic, Paged.sorted(visit, groups, some -> rows(progress, some), COLUMNS), missing);
+    }
+
+    private static List<GroupRow> rows(ProgressReader progress, List<GroupListing> groups)
+            throws CommandException {
+        Map<String, TotalLag> lags = progress.totals(groups);
+        return groups.stream().map(each -> new GroupRow(each, Objects.requireNonNull(lags.get(each.groupId()))))
+                .toList();
     }
 }

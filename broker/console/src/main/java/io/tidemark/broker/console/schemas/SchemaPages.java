@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The list of subjects, and the versions of one. */
 public final class SchemaPages {
-    private static final int MAX_SCHEMA_CHARS = 128 << 10;
+    static final int MAX_SCHEMA_CHARS = 128 << 10;
 
     public record SubjectRow(String subject, int version, int id, String type) {}
 
@@ -37,6 +37,7 @@ public final class SchemaPages {
     public static void addTo(Routes routes) {
         routes.page("schemas", SchemaPages::list);
         routes.page("schema", SchemaPages::details);
+        RegisterSchemaPages.addTo(routes);
     }
 
     private static PageResult list(Visit visit) throws CommandException {

@@ -15,11 +15,18 @@ import io.tidemark.cli.topics.TopicSummary;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /** The list of topics, and the partitions of one. */
 public final class TopicPages {
+    private static final Map<String, ToLongFunction<TopicListRow>> COLUMNS = Map.of( //
+            "partitions", row -> row.summary().partitions(), //
+            "offsets", row -> row.totals().offsets(), //
+            "size", row -> row.totals().localBytes(), //
+            "remote", row -> row.totals().remoteBytes());
+
     public record TopicListRow(TopicSummary summary, LogTotals totals) {}
 
     public record TopicList(Paged<TopicListRow> topics, boolean withInternal) implements View {}
@@ -33,18 +40,23 @@ public final class TopicPages {
         routes.page("topics", TopicPages::list);
         routes.page("topic", TopicPages::details);
         TopicLifecyclePages.addTo(routes);
+        EmptyTopicPages.addTo(routes);
         TopicConfigPages.addTo(routes);
     }
 
     private static PageResult list(Visit visit) throws CommandException {
         ClusterClient cluster = visit.cluster();
         boolean withInternal = visit.flag("internal");
-        Paged<String> names = Paged.byName(visit, cluster.topicNames(withInternal), name -> name);
-        Map<String, TopicDescription> topics = cluster.existingTopics(names.rows(), null);
+        List<String> names = Paged.filter(visit, cluster.topicNames(withInternal), name -> name);
+        return new FullPage(MenuItem.TOPICS, "Topics",
+                new TopicList(Paged.sorted(visit, names, some -> rows(cluster, some), COLUMNS), withInternal));
+    }
+
+    private static List<TopicListRow> rows(ClusterClient cluster, List<String> names) throws CommandException {
+        Map<String, TopicDescription> topics = cluster.existingTopics(names, null);
         TopicLogs logs = TopicLogs.read(cluster, topics.values());
-        List<TopicListRow> rows = new TreeMap<>(topics).values().stream()
+        return new TreeMap<>(topics).values().stream()
                 .map(each -> new TopicListRow(TopicSummary.of(each), logs.totals(each))).toList();
-        return new FullPage(MenuItem.TOPICS, "Topics", new TopicList(names.with(rows), withInternal));
     }
 
     private static PageResult details(Visit visit) throws CommandException {

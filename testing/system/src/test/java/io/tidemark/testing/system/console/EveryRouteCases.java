@@ -88,6 +88,7 @@ class EveryRouteCases extends PageCases {
             case "quota-set", "quota-remove" ->
                 href.with("key", "producer_byte_rate").with("confirm", "user " + parameters.get("user"));
             case "acl-remove" -> href.with("confirm", "User:nobody");
+            case "schema-register" -> href.with("schema", "\"int\"").with("schema-type", "AVRO");
             case "records" -> href.without("cursor").without("key");
             default -> href;
         }).url();

@@ -86,6 +86,23 @@ class GroupPageCases extends PageCases {
     }
 
     @Test
+    void theGroupWithTheLargestLagComesFirstAndOnePartitionIsReset() throws Exception {
+        cluster.createTopic("lagged", 2);
+        cluster.produce("lagged", "a", "b", "c");
+        for (var each : Map.of("lagging-a", 2, "lagging-b", 0).entrySet())
+            cluster.admin.alterConsumerGroupOffsets(each.getKey(),
+                    Map.of(new TopicPartition("lagged", 0), new OffsetAndMetadata(each.getValue()),
+                            new TopicPartition("lagged", 1), new OffsetAndMetadata(0))).all().get();
+
+        browser.open("groups?q=lagging").await("Behind lagging-a").click("Lag").await("Behind lagging-b")
+                .click("lagging-b").click("Reset lagged-0").fill("Position", "1").click("Preview")
+                .await("lagged-0 0 1 skips 1").confirm("lagging-b").click("Reset offsets")
+                .await("Reset 1 partition", "lagged 0 1 3 2");
+        browser.open("group-reset?name=lagging-b&to=0&partition=1").await("Choose the topic")
+                .open("group-reset?name=lagging-b&to=0&partition=2&topic=lagged").await("no partition 2");
+    }
+
+    @Test
     void aShareGroupsRecordIsInFlightThenADeadLetterThenSentBack() throws Exception {
         cluster.createTopic("jobs", 1);
         cluster.createTopic("dlq.jobs", 1);

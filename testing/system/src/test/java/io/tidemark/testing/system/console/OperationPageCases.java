@@ -35,6 +35,33 @@ class OperationPageCases extends PageCases {
     }
 
     @Test
+    void aVersionIsCheckedBeforeItIsRegistered() throws Exception {
+        cluster.register("part", "{\"type\":\"fixed\",\"name\":\"Part\",\"size\":1}");
+        String schema = "{\"type\":\"record\",\"name\":\"W\",\"fields\":[{\"name\":\"p\",\"type\":\"Part\"}%s]}";
+        browser.open("schemas").click("Register schema").fill("Subject", "whole")
+                .fill("Schema", schema.formatted("")).fill("References", "Part=part").click("Check compatibility")
+                .await("not registered yet").click("Register").await("Registered version 1");
+
+        browser.click("New version").click("Register").await("already version 1")
+                .fill("Schema", HOSTILE).click("Register").until("a refusal", () -> !browser
+                        .script("return `${document.querySelector('[role=alert]:not([hidden])')}`").equals("null"))
+                .fill("Schema", schema.formatted(",{\"name\":\"added\",\"type\":\"int\"}")).click("Register")
+                .await("with compatibility BACKWARD, refuses", "added")
+                .fill("Schema", schema.formatted(",{\"name\":\"added\",\"type\":\"int\",\"default\":0}"))
+                .click("Register").await("Registered version 2", "Changes since version 1");
+        assertThat(cluster.nodes.process(1).output()).containsPattern("User:admin .*POST /subjects/whole/versions");
+    }
+
+    @Test
+    void aBrokersSettingsAreShownWithoutItsSecrets() {
+        browser.open("nodes").clickInRow("Broker 2", "Settings").await("Settings of broker 2")
+                .fill("Filter by name", "node.id").await("node.id 2 File")
+                .fill("Filter by name", "jaas").await("jaas.config hidden");
+        assertThat(browser.text()).doesNotContain("user_admin");
+        browser.open("broker-configs?broker=9").await("Broker 9 does not run");
+    }
+
+    @Test
     void aMoveShowsItsProgressAndIsCancelled() throws Exception {
         cluster.admin.createTopics(List.of(
                 new NewTopic("moving", Map.of(0, List.of(1))).configs(Map.of("min.insync.replicas", "1"))))

@@ -6,6 +6,7 @@ import io.tidemark.broker.console.web.Href;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,22 @@ class TopicPageCases extends PageCases {
     }
 
     @Test
+    void aTopicIsEmptiedUpToThePreviewUnlessItIsCompacted() throws Exception {
+        cluster.createTopic("emptied", 2);
+        cluster.produce("emptied", "a", "b");
+        browser.open(Href.topic("emptied")).click("Empty").await("deletes 2 offsets in 2 partitions");
+        cluster.produce("emptied", "later");
+
+        browser.confirm("empty").click("Delete records").await("Nothing was changed").confirm("emptied")
+                .click("Delete records").await("Deleted 2 offsets", "Leader 2 3 3");
+        assertThat(cluster.call(ConsoleCluster.ADMIN, "POST", "topic-empty?name=emptied",
+                "confirm=emptied&ends=3&id=" + Uuid.ONE_UUID).body()).contains("created again");
+        assertThat(cluster.nodes.process(1).output()).contains("Console empties topic emptied");
+        browser.click("Settings").click("cleanup.policy").fill("cleanup.policy", "compact").confirm("emptied")
+                .click("Save").await("Changed").click("Empty").reloadUntil("is compacted");
+    }
+
+    @Test
     void theListIsFilteredAndPagedAndHasOnlyWhatTheUserMayDescribe() throws Exception {
         List<String> names = IntStream.range(100, 152).mapToObj(each -> "many-" + each).toList();
         cluster.admin.createTopics(names.stream().map(each -> new NewTopic(each, 1, (short) 1)).toList())
@@ -58,6 +75,9 @@ class TopicPageCases extends PageCases {
                 .until("the filter in the URL",
                         () -> browser.script("return location.search").equals("?q=many-"))
                 .click("Next").await("many-151", "page 2 of 2");
+        cluster.produce("many-151", "largest");
+        browser.click("Local size").reloadUntil("Remote size many-151", "page 1 of 2")
+                .fill("Filter by name", "many-15").await("2 topics", "Remote size many-151");
         browser.logIn("tina").open("topics").reloadUntil("1 topic").click("many-120").await("Leader 0 0 0");
         cluster.admin.deleteTopics(names).all().get();
     }

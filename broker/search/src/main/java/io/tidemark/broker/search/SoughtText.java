@@ -46,9 +46,11 @@ final class SoughtText {
         literal = new BytePattern(typed.toByteArray());
         String plain = ESCAPE.matcher(text).replaceAll(
                 each -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(each.group(1)))));
-        unescaped = isReadable && !plain.equals(text) ? new BytePattern(plain.getBytes(StandardCharsets.UTF_8))
+        unescaped = isReadable && !plain.equals(text)
+                ? new BytePattern(plain.getBytes(StandardCharsets.UTF_8))
                 : null;
-        binary = HEX.matcher(text).matches() ? new BytePattern(HexFormat.ofDelimiter(" ").parseHex(text)) : null;
+        binary = HEX.matcher(text).matches() ? new BytePattern(HexFormat.ofDelimiter(" ").parseHex(text))
+                : null;
     }
 
     /** Whether it can be a part of what a schema decodes. */

@@ -164,7 +164,8 @@ class ScanStepTest {
                 new SimpleRecord(encoded("\"bob\""), encoded("!")));
 
         assertThat(byText("ann")).containsExactly(0L);
-        assertThat(gaps).singleElement().returns(1L, ScanGap::getFrom).extracting(ScanGap::getReason).asString()
+        assertThat(gaps).singleElement().returns(1L, ScanGap::getFrom).extracting(ScanGap::getReason)
+                .asString()
                 .contains("names a schema");
     }
 
@@ -172,7 +173,8 @@ class ScanStepTest {
     void hexAndEscapesFindWhatIsShownInThatWay() {
         append(CompressionType.NONE, new SimpleRecord(new byte[] {1, 42}, new byte[] {-1, 'a', 'b'}),
                 new SimpleRecord(bytes("ab"), bytes("ab")), new SimpleRecord(bytes("01 2a"), bytes("a\r\n")),
-                new SimpleRecord(0, (byte[]) null, null, new Header[] {new RecordHeader("h", new byte[] {7})}));
+                new SimpleRecord(0, (byte[]) null, null,
+                        new Header[] {new RecordHeader("h", new byte[] {7})}));
 
         assertThat(byKey("01 2a")).containsExactly(0L, 2L);
         assertThat(byKey("61 62")).isEmpty();
@@ -180,7 +182,8 @@ class ScanStepTest {
         assertThat(byText("ff")).isEmpty();
         assertThat(byText("a\\u000d")).containsExactly(2L);
         assertThat(matches(ScanFilter.newBuilder().setHeader(ScanHeader.newBuilder()
-                .setName(ByteString.copyFromUtf8("h")).setValue(ByteString.copyFromUtf8("07"))))).containsExactly(3L);
+                .setName(ByteString.copyFromUtf8("h")).setValue(ByteString.copyFromUtf8("07")))))
+                .containsExactly(3L);
     }
 
     /** Its payloads are JSON backwards, after a zero unless a header names the schema. "!" is a damaged one. */
@@ -192,7 +195,8 @@ class ScanStepTest {
 
         @Override
         public String toShownText(@Nullable ByteBuffer header, ByteBuffer data) throws IOException {
-            String json = new StringBuilder(StandardCharsets.UTF_8.decode(data.position(header == null ? 1 : 0)))
+            String json = new StringBuilder(
+                    StandardCharsets.UTF_8.decode(data.position(header == null ? 1 : 0)))
                     .reverse().toString();
             if (json.equals("!"))
                 throw new IOException("damaged");

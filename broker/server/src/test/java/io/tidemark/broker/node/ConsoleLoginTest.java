@@ -255,7 +255,8 @@ class ConsoleLoginTest {
     @Test
     void aTokenIsRenewedBeforeItExpiresWithTheNewestRefreshToken() throws Exception {
         moreFields = ",'refresh_token':'one','expires_in':1";
-        renewals.put("one", grant(issuer.sign(TokenIssuer.claims("olga")), ",'refresh_token':'two','expires_in':1"));
+        renewals.put("one",
+                grant(issuer.sign(TokenIssuer.claims("olga")), ",'refresh_token':'two','expires_in':1"));
         renewals.put("two", grant(issuer.sign(TokenIssuer.claims("olga")), ",'expires_in':'1'"));
         get(authorize(issuer));
         for (int round = 0; round < 2; round++) {
@@ -338,14 +339,16 @@ class ConsoleLoginTest {
         String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         Map<String, List<String>> fields = new QueryStringDecoder(form, false).parameters();
         String answer = isProviderDown ? null : first(fields, "grant_type").equals("refresh_token")
-                ? renewals.remove(first(fields, "refresh_token")) : forVerifier(first(fields, "code_verifier"));
+                ? renewals.remove(first(fields, "refresh_token"))
+                : forVerifier(first(fields, "code_verifier"));
         // Some providers take an id in the form for a second authentication, and refuse that.
         boolean isValid = answer != null && !form.contains("client_id=")
                 && basic("console:s%3A1").equals(exchange.getRequestHeaders().getFirst("Authorization"));
         try (exchange) {
             exchange.sendResponseHeaders(isValid ? 200 : isProviderDown ? 503 : 400, 0);
             exchange.getResponseBody().write(
-                    (isValid ? Objects.requireNonNull(answer) : "{\"error\":\"invalid_grant\",\"error_description\":\"used\"}")
+                    (isValid ? Objects.requireNonNull(answer)
+                            : "{\"error\":\"invalid_grant\",\"error_description\":\"used\"}")
                             .getBytes(StandardCharsets.UTF_8));
         }
     }

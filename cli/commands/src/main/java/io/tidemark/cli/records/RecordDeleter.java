@@ -32,7 +32,8 @@ public final class RecordDeleter {
     }
 
     /** Deletes in all partitions at once; after a failure it says in how many the records are gone. */
-    public static void delete(ClusterClient clusterClient, String topic, List<Deletion> deletions) throws CommandException {
+    public static void delete(ClusterClient clusterClient, String topic, List<Deletion> deletions)
+            throws CommandException {
         Map<TopicPartition, KafkaFuture<DeletedRecords>> results = clusterClient.admin()
                 .deleteRecords(Deletion.request(topic, deletions)).lowWatermarks();
         int done = 0;

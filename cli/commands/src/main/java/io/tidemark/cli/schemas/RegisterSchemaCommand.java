@@ -66,7 +66,8 @@ final class RegisterSchemaCommand extends RegistryCommand {
         SchemaCandidate candidate = SchemaCandidate.check(registry, subject, schema, fileOptions.normalize);
         if (!candidate.objections().isEmpty())
             throw new CommandException(
-                    "'" + subject + "' would refuse the schema: " + String.join("; ", candidate.objections()));
+                    "'" + subject + "' would refuse the schema: "
+                            + String.join("; ", candidate.objections()));
         return candidate.existing();
     }
 }

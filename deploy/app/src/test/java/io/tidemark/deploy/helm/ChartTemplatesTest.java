@@ -102,13 +102,15 @@ class ChartTemplatesTest {
 
     @Test
     void theServiceKeepsABrowserAtTheNodeThatHasItsSession() throws Exception {
-        assertThat(RenderedChart.of("secured").get("Service", "tidemark").at("/spec/sessionAffinity").asText())
+        assertThat(
+                RenderedChart.of("secured").get("Service", "tidemark").at("/spec/sessionAffinity").asText())
                 .isEqualTo("ClientIP");
     }
 
     @Test
     void theCheckOfUnreadyPodsSparesRollbacksAndCanBeSwitchedOff() throws Exception {
-        assertThat(RenderedChart.of("separate").get("Job", "tidemark-rollout").findValuesAsText("helm.sh/hook"))
+        assertThat(
+                RenderedChart.of("separate").get("Job", "tidemark-rollout").findValuesAsText("helm.sh/hook"))
                 .containsExactly("pre-upgrade");
         assertThat(RenderedChart.of("separate", "--set=pods.allowUnsafeRollout=true").objects())
                 .noneMatch(each -> each.at("/metadata/name").asText().contains("rollout"));

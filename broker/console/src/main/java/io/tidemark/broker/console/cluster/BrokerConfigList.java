@@ -13,15 +13,18 @@ import org.apache.kafka.common.config.ConfigResource;
 /** The settings of a broker, those that differ from the defaults first. The broker leaves out the values of secrets. */
 public record BrokerConfigList(int broker, Paged<ConfigEntry> entries) implements View {
     static BrokerConfigList read(Visit visit) throws CommandException {
-        int broker = visit.number("broker", 0, Integer.MAX_VALUE).map(Long::intValue).orElse(visit.node().id());
+        int broker = visit.number("broker", 0, Integer.MAX_VALUE).map(Long::intValue)
+                .orElse(visit.node().id());
         // Kafka's client would wait for it until its timeout.
         if (visit.cluster().brokers().stream().noneMatch(each -> each.id() == broker))
             throw new CommandException("Broker " + broker + " does not run, so its settings are unknown");
         Config config = visit.cluster().await(visit.cluster().admin()
-                .describeConfigs(List.of(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker))))
+                .describeConfigs(
+                        List.of(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker))))
                 .all()).values().iterator().next();
-        return new BrokerConfigList(broker, Paged.of(visit, Paged.filter(visit, config.entries(), ConfigEntry::name)
-                .stream().sorted(Comparator.comparing(ConfigEntry::isDefault)).toList()));
+        return new BrokerConfigList(broker,
+                Paged.of(visit, Paged.filter(visit, config.entries(), ConfigEntry::name)
+                        .stream().sorted(Comparator.comparing(ConfigEntry::isDefault)).toList()));
     }
 
     /** Returns where a value that is not the default comes from. */

@@ -58,7 +58,7 @@ public final class OverviewPages {
                 visit -> new FullPage(MenuItem.PARTITIONS, "Partitions", PartitionMap.read(visit)));
         routes.page("nodes", OverviewPages::nodes);
         routes.page("broker-configs",
- visit -> new FullPage(MenuItem.NODES, "Settings", BrokerConfigList.read(visit)));
+                visit -> new FullPage(MenuItem.NODES, "Settings", BrokerConfigList.read(visit)));
         routes.page("explain", OverviewPages::explain);
         routes.page("changes", OverviewPages::changes);
     }

@@ -41,7 +41,8 @@ public final class GroupChangePages {
         }
     }
 
-    public record ResetForm(String name, int members, List<String> topics, String topic, String partition, String to,
+    public record ResetForm(String name, int members, List<String> topics, String topic, String partition,
+            String to,
             List<OffsetMove> moves, String failure) implements View {}
 
     public record DeleteGroupForm(String name, int members, int partitions) implements View {}
@@ -87,7 +88,8 @@ public final class GroupChangePages {
         Optional<Position> to = visit.position("to");
         if (to.isEmpty())
             return List.of();
-        List<Integer> chosen = visit.number("partition", 0, Integer.MAX_VALUE).map(Long::intValue).stream().toList();
+        List<Integer> chosen = visit.number("partition", 0, Integer.MAX_VALUE).map(Long::intValue).stream()
+                .toList();
         if (!chosen.isEmpty() && !visit.flag("topic"))
             throw new CommandException("Choose the topic of the partition");
         Collection<TopicPartition> partitions = visit.flag("topic")

@@ -73,13 +73,15 @@ public final class GroupPages {
                 GroupListing::groupId);
         ProgressReader progress = new ProgressReader(cluster, visit.clock(),
                 each -> topic.isEmpty() || topic.equals(each));
-        return new GroupTable(topic, Paged.sorted(visit, groups, some -> rows(progress, some), COLUMNS), missing);
+        return new GroupTable(topic, Paged.sorted(visit, groups, some -> rows(progress, some), COLUMNS),
+                missing);
     }
 
     private static List<GroupRow> rows(ProgressReader progress, List<GroupListing> groups)
             throws CommandException {
         Map<String, TotalLag> lags = progress.totals(groups);
-        return groups.stream().map(each -> new GroupRow(each, Objects.requireNonNull(lags.get(each.groupId()))))
+        return groups.stream()
+                .map(each -> new GroupRow(each, Objects.requireNonNull(lags.get(each.groupId()))))
                 .toList();
     }
 }

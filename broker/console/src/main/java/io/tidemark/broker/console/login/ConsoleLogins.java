@@ -99,12 +99,14 @@ public final class ConsoleLogins {
     private CompletableFuture<AdmittedRequest> afterRenewal(RequestHead request, RequestLogin login,
             SessionSecrets old) {
         return renewals
-                .renew(sessionCookie.read(request), old, each -> oidc.orElseThrow().refresh(each, login.loop()))
+                .renew(sessionCookie.read(request), old,
+                        each -> oidc.orElseThrow().refresh(each, login.loop()))
                 .thenCompose(renewed -> {
                     SessionSecrets next = renewed.secrets().orElse(null);
                     if (next == null)
                         return answer(toLogin(request, "login"));
-                    return check(request, login, next, () -> renewed.outage().isEmpty() ? afterExpiry(request, next)
+                    return check(request, login, next, () -> renewed.outage().isEmpty()
+                            ? afterExpiry(request, next)
                             : answer(Replies.text(502,
                                     "Nothing was changed; try again. Failed to renew the login at console.oidc.token.url: "
                                             + renewed.outage().get())));

@@ -137,7 +137,8 @@ public final class OidcFlow {
             throw new CompletionException(status == 400 || status == 401 || status == 403
                     ? new GrantRefusal(message) : new IOException(message));
         }
-        long validMs = Math.min(TimeUnit.SECONDS.toMillis(body.path("expires_in").asLong()), SessionStore.LIFETIME_MS);
+        long validMs = Math.min(TimeUnit.SECONDS.toMillis(body.path("expires_in").asLong()),
+                SessionStore.LIFETIME_MS);
         String next = body.path("refresh_token").asText("");
         return new SessionSecrets(BEARER + body.path("access_token").asText(),
                 next.isEmpty() ? refreshToken : next, validMs <= 0 ? SessionSecrets.NEVER

@@ -56,7 +56,8 @@ final class SessionRenewals {
     private RenewedSession afterFailure(String token, SessionSecrets old, Throwable failure) {
         return Objects.requireNonNullElse(failure.getCause(), failure) instanceof OidcFlow.GrantRefusal
                 ? store(token, SessionSecrets.of(old.credentials()), Optional.empty())
-                : store(token, new SessionSecrets(old.credentials(), old.refreshToken(), SessionSecrets.NEVER),
+                : store(token,
+                        new SessionSecrets(old.credentials(), old.refreshToken(), SessionSecrets.NEVER),
                         Optional.of(OidcFlow.reason(failure)));
     }
 

@@ -15,7 +15,8 @@ public enum FieldFormat {
 
     /** Returns the format that a page's parameters choose. {@code format} applies to keys unless they have their own. */
     static FieldFormat of(Visit visit, RecordPart part) {
-        return named(visit.text(part == RecordPart.KEY && !visit.all("key-format").isEmpty() ? "key-format" : "format"));
+        return named(visit.text(
+                part == RecordPart.KEY && !visit.all("key-format").isEmpty() ? "key-format" : "format"));
     }
 
     static FieldFormat named(String name) {
@@ -52,11 +53,13 @@ public enum FieldFormat {
             return switch (this) {
                 case AUTOMATIC, TEXT -> text.getBytes(StandardCharsets.UTF_8);
                 case HEX -> SearchFilters.hex(text);
-                case INT32 -> ByteBuffer.allocate(Integer.BYTES).putInt(Integer.parseInt(text.strip())).array();
+                case INT32 ->
+                    ByteBuffer.allocate(Integer.BYTES).putInt(Integer.parseInt(text.strip())).array();
                 case INT64 -> ByteBuffer.allocate(Long.BYTES).putLong(Long.parseLong(text.strip())).array();
             };
         } catch (NumberFormatException e) {
-            throw new CommandException("'" + text + "' is not a " + label() + "; correct it, or choose another format", e);
+            throw new CommandException(
+                    "'" + text + "' is not a " + label() + "; correct it, or choose another format", e);
         }
     }
 }

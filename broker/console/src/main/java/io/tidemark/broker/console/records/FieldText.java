@@ -51,15 +51,17 @@ public record FieldText(String text, String format, int size, String problem) {
 
     /** Returns the start of the text for a list, with its white space, and its invisible characters escaped. */
     public String preview() {
-        String start = Stream.of(text.substring(0, Math.min(text.length(), MAX_PREVIEW_CHARS)).split("\n", -1))
+        String start = Stream
+                .of(text.substring(0, Math.min(text.length(), MAX_PREVIEW_CHARS)).split("\n", -1))
                 .limit(MAX_PREVIEW_LINES).collect(Collectors.joining("\n"));
         return escape(start) + (start.length() < text.length() ? "..." : "");
     }
 
     /** Returns the start of the text with its invisible characters escaped, and indented if {@link #isIndented}. */
     public String lines(int maxChars, boolean mayIndent) {
-        return escape(text.length() > maxChars ? text.substring(0, maxChars) + "\n... (the download has all of it)"
-                : mayIndent ? indented() : text);
+        return escape(
+                text.length() > maxChars ? text.substring(0, maxChars) + "\n... (the download has all of it)"
+                        : mayIndent ? indented() : text);
     }
 
     /** Whether it is JSON that indenting changes. */

@@ -32,7 +32,8 @@ public final class RecordListPages {
     private static final int BROWSE_MS = 3_000;
     private static final int SEARCH_MS = 200;
 
-    public record RecordList(String topic, Href query, FieldFormat keyFormat, FieldFormat valueFormat, View rows) implements View {
+    public record RecordList(String topic, Href query, FieldFormat keyFormat, FieldFormat valueFormat,
+            View rows) implements View {
         public String parameter(String name) {
             return query.parameters().getOrDefault(name, "");
         }
@@ -88,7 +89,7 @@ public final class RecordListPages {
         }
         return new FullPage(MenuItem.TOPICS, visit.require("topic"),
                 new RecordList(visit.require("topic"), visit.here(), new RecordQuery(visit).keyFormat(),
- FieldFormat.of(visit, RecordPart.VALUE), rows));
+                        FieldFormat.of(visit, RecordPart.VALUE), rows));
     }
 
     private static View rows(Visit visit) throws CommandException {

@@ -57,14 +57,16 @@ public final class RecordPages {
     public record RecordDetails(RecordText record, Uuid topicId, FieldFormat format) implements View {}
 
     /** {@code failure} says why the preselected formats may be wrong. */
-    public record ProduceForm(String topic, FormatGuess key, FormatGuess value, String failure) implements View {}
+    public record ProduceForm(String topic, FormatGuess key, FormatGuess value,
+            String failure) implements View {}
 
     private RecordPages() {}
 
     public static void addTo(Routes routes) {
         routes.page("record",
                 visit -> new FullPage(MenuItem.TOPICS, visit.require("topic"), new RecordDetails(
-                        new RecordTexts(visit).of(read(visit)), source(visit), FieldFormat.of(visit, RecordPart.VALUE))));
+                        new RecordTexts(visit).of(read(visit)), source(visit),
+                        FieldFormat.of(visit, RecordPart.VALUE))));
         routes.page("record-export", visit -> new RecordExport(visit).add(read(visit)).finish());
         routes.action("record-resend", RecordPages::resend);
         routes.page("produce", RecordPages::form);
@@ -153,16 +155,19 @@ public final class RecordPages {
         if (text.isEmpty() && part == RecordPart.KEY && format != InputFormat.EMPTY)
             return null;
         if (!subject.isEmpty() && format != InputFormat.SCHEMA && format != InputFormat.NULL)
-            throw new CommandException("Nothing was sent: the format '%s' would not encode the %s by '%s'. Choose '%s', or clear the subject"
-                    .formatted(format.label(), part.label(), subject, InputFormat.SCHEMA.label()));
+            throw new CommandException(
+                    "Nothing was sent: the format '%s' would not encode the %s by '%s'. Choose '%s', or clear the subject"
+                            .formatted(format.label(), part.label(), subject, InputFormat.SCHEMA.label()));
         return switch (format) {
             case TEXT, HEX, INT32, INT64, EMPTY -> format.shownAs().parse(text);
-            case SCHEMA -> encode(visit, part, subject.isEmpty() ? visit.text("topic") + "-" + part.label() : subject, text);
+            case SCHEMA -> encode(visit, part,
+                    subject.isEmpty() ? visit.text("topic") + "-" + part.label() : subject, text);
             case NULL -> null;
         };
     }
 
-    private static byte[] encode(Visit visit, RecordPart part, String subject, String json) throws CommandException {
+    private static byte[] encode(Visit visit, RecordPart part, String subject, String json)
+            throws CommandException {
         try {
             return new PayloadEncoder(visit.registryForParsing(),
                     new VersionName(subject, VersionName.LATEST), null).encode(part,

@@ -42,7 +42,8 @@ public final class TopicFormats {
             return new TopicSearch(visit.cluster(),
                     ScanRequest.newBuilder().setTopic(topic).setReadCommitted(true)
                             .setPreviewBytes(SAMPLED_BYTES).build(),
-                    new RecordQuery(visit).range(Position.End.EARLIEST, Position.End.LATEST, _ -> {}), _ -> {})
+                    new RecordQuery(visit).range(Position.End.EARLIEST, Position.End.LATEST, _ -> {}),
+                    _ -> {})
                     .next(SAMPLED_RECORDS, true);
         } catch (CommandException e) {
             if (!(e.getCause() instanceof AuthorizationException))
@@ -62,7 +63,8 @@ public final class TopicFormats {
         try {
             if (!registry.versions(topic + "-" + part.label(), false).isEmpty())
                 return new FormatGuess(InputFormat.SCHEMA, "");
-            Optional<RegisteredVersion> version = newest.isEmpty() ? Optional.empty() : schemaOf(newest.get(), part);
+            Optional<RegisteredVersion> version = newest.isEmpty() ? Optional.empty()
+                    : schemaOf(newest.get(), part);
             if (version.isPresent())
                 return new FormatGuess(InputFormat.SCHEMA, version.get().subject());
         } catch (CommandException e) {
@@ -95,6 +97,7 @@ public final class TopicFormats {
         int size = size(record, part);
         if (FieldText.of(part.of(record), size, FieldFormat.AUTOMATIC, "").format().equals("text"))
             return InputFormat.TEXT;
-        return size == Integer.BYTES ? InputFormat.INT32 : size == Long.BYTES ? InputFormat.INT64 : InputFormat.HEX;
+        return size == Integer.BYTES ? InputFormat.INT32
+                : size == Long.BYTES ? InputFormat.INT64 : InputFormat.HEX;
     }
 }

@@ -44,11 +44,13 @@ public final class RegisterSchemaPages {
         Optional<RegisteredVersion> latest = subject.isEmpty() ? Optional.empty()
                 : visit.registry().find(new VersionName(subject, VersionName.LATEST));
         if (latest.isEmpty())
-            return page(new RegisterSchemaForm(subject, SchemaType.AVRO.name(), "", "", Optional.empty(), ""));
+            return page(
+                    new RegisterSchemaForm(subject, SchemaType.AVRO.name(), "", "", Optional.empty(), ""));
         SchemaDefinition schema = latest.get().definition();
         requireEditable(schema.schema());
         return page(new RegisterSchemaForm(subject, schema.schemaType(), RestJson.indent(schema.schema()),
-                schema.references().stream().map(each -> each.name() + "=" + each.subject() + ":" + each.version())
+                schema.references().stream()
+                        .map(each -> each.name() + "=" + each.subject() + ":" + each.version())
                         .collect(Collectors.joining("\n")),
                 Optional.empty(), ""));
     }
@@ -59,7 +61,8 @@ public final class RegisterSchemaPages {
 
     private static void requireEditable(String schema) throws CommandException {
         if (schema.length() > SchemaPages.MAX_SCHEMA_CHARS)
-            throw new CommandException("The schema is too large for the console; use 'tidemark schemas register'");
+            throw new CommandException(
+                    "The schema is too large for the console; use 'tidemark schemas register'");
     }
 
     private static PageResult register(Visit visit) throws CommandException {
@@ -88,7 +91,8 @@ public final class RegisterSchemaPages {
                 .limit(MAX_REFERENCES + 1).toList()) {
             String[] pair = line.split("=", 2);
             if (pair.length < 2 || targets.put(pair[0].strip(), pair[1].strip()) != null)
-                throw new CommandException("Write each reference once, as NAME=SUBJECT:VERSION: '" + line + "'");
+                throw new CommandException(
+                        "Write each reference once, as NAME=SUBJECT:VERSION: '" + line + "'");
         }
         if (targets.size() > MAX_REFERENCES)
             throw new CommandException("The form takes at most " + MAX_REFERENCES + " references");

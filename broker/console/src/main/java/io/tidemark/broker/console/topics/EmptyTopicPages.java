@@ -30,7 +30,8 @@ public final class EmptyTopicPages {
     /** Has a deletion for each partition, in their order. */
     public record EmptyTopicForm(TopicDescription topic, List<Deletion> deletions) implements View {
         public String ends() {
-            return deletions.stream().map(each -> Long.toString(each.before())).collect(Collectors.joining(","));
+            return deletions.stream().map(each -> Long.toString(each.before()))
+                    .collect(Collectors.joining(","));
         }
 
         public String total() {
@@ -56,7 +57,8 @@ public final class EmptyTopicPages {
         List<TopicPartition> partitions = TopicPartitions.of(topic);
         LogOffsets offsets = new LogOffsets(visit.cluster());
         return new FullPage(MenuItem.TOPICS, "Empty topic",
-                new EmptyTopicForm(topic, Deletion.of(offsets.earliest(partitions), offsets.latest(partitions))));
+                new EmptyTopicForm(topic,
+                        Deletion.of(offsets.earliest(partitions), offsets.latest(partitions))));
     }
 
     private static PageResult empty(Visit visit) throws CommandException {
@@ -73,7 +75,8 @@ public final class EmptyTopicPages {
         return new SeeOther(Href.topic(topic.name()), "Deleted " + done.total() + " of " + topic.name());
     }
 
-    private static Map<TopicPartition, Long> ends(TopicDescription topic, String list) throws CommandException {
+    private static Map<TopicPartition, Long> ends(TopicDescription topic, String list)
+            throws CommandException {
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (String each : list.split(",", topic.partitions().size())) {
             if (!OFFSET.matcher(each).matches())

@@ -49,10 +49,12 @@ public final class TopicPages {
         boolean withInternal = visit.flag("internal");
         List<String> names = Paged.filter(visit, cluster.topicNames(withInternal), name -> name);
         return new FullPage(MenuItem.TOPICS, "Topics",
-                new TopicList(Paged.sorted(visit, names, some -> rows(cluster, some), COLUMNS), withInternal));
+                new TopicList(Paged.sorted(visit, names, some -> rows(cluster, some), COLUMNS),
+                        withInternal));
     }
 
-    private static List<TopicListRow> rows(ClusterClient cluster, List<String> names) throws CommandException {
+    private static List<TopicListRow> rows(ClusterClient cluster, List<String> names)
+            throws CommandException {
         Map<String, TopicDescription> topics = cluster.existingTopics(names, null);
         TopicLogs logs = TopicLogs.read(cluster, topics.values());
         return new TreeMap<>(topics).values().stream()

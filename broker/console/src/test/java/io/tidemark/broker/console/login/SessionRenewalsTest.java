@@ -26,7 +26,8 @@ class SessionRenewalsTest {
         var second = renew();
         exchanges.getFirst().complete(NEW);
 
-        assertThat(List.of(first.join(), second.join(), renew().join())).map(RenewedSession::secrets).containsOnly(Optional.of(NEW));
+        assertThat(List.of(first.join(), second.join(), renew().join())).map(RenewedSession::secrets)
+                .containsOnly(Optional.of(NEW));
         assertThat(exchanges).hasSize(1);
     }
 

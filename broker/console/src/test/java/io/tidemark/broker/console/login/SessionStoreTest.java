@@ -27,7 +27,8 @@ class SessionStoreTest {
     @Test
     void aUserDisplacesOnlyOwnSessions() {
         String other = sessions.open("bob", SessionSecrets.of("secret"));
-        List<String> many = Stream.generate(() -> sessions.open("ann", SessionSecrets.of(""))).limit(2_000).toList();
+        List<String> many = Stream.generate(() -> sessions.open("ann", SessionSecrets.of(""))).limit(2_000)
+                .toList();
 
         assertThat(many).filteredOn(each -> sessions.secrets(each).isPresent())
                 .hasSize(SessionStore.MAX_PER_USER);

@@ -14,7 +14,8 @@ class PagedTest {
 
     @Test
     void allRowsAreSortedAndEqualOnesKeepTheirOrder() throws CommandException {
-        assertThat(sort(Paged.MAX_SORTED_ROWS, 0)).hasSize(Paged.MAX_SORTED_ROWS).startsWith(999, 1_999, 2_999);
+        assertThat(sort(Paged.MAX_SORTED_ROWS, 0)).hasSize(Paged.MAX_SORTED_ROWS).startsWith(999, 1_999,
+                2_999);
     }
 
     @Test

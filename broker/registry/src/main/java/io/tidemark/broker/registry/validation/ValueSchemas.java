@@ -88,8 +88,10 @@ public record ValueSchemas(RegistryImages images, ParsedSchemas schemas) {
         private @Nullable SubjectVersion find(SchemaIdentifier id) throws IOException {
             SubjectVersion found = id.versionsIn(image(), SubjectName.DEFAULT).findFirst().orElse(null);
             return found != null ? found : switch (id) {
-                case SchemaIdentifier.ByGuid(UUID guid) -> image().versions().withGuid(guid).findFirst().orElse(null);
-                case SchemaIdentifier.ById(int number) when image().versions().withId(number).findAny().isPresent() ->
+                case SchemaIdentifier.ByGuid(UUID guid) ->
+                    image().versions().withGuid(guid).findFirst().orElse(null);
+                case SchemaIdentifier.ById(int number) when image().versions().withId(number).findAny()
+                        .isPresent() ->
                     throw new IOException(id + " is not in the default context");
                 case SchemaIdentifier.ById _ -> null;
             };

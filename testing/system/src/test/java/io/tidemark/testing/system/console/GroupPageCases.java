@@ -92,7 +92,8 @@ class GroupPageCases extends PageCases {
         for (var each : Map.of("lagging-a", 2, "lagging-b", 0).entrySet())
             cluster.admin.alterConsumerGroupOffsets(each.getKey(),
                     Map.of(new TopicPartition("lagged", 0), new OffsetAndMetadata(each.getValue()),
-                            new TopicPartition("lagged", 1), new OffsetAndMetadata(0))).all().get();
+                            new TopicPartition("lagged", 1), new OffsetAndMetadata(0)))
+                    .all().get();
 
         browser.open("groups?q=lagging").await("Behind lagging-a").click("Lag").await("Behind lagging-b")
                 .click("lagging-b").click("Reset lagged-0").fill("Position", "1").click("Preview")

@@ -39,17 +39,20 @@ class OperationPageCases extends PageCases {
         cluster.register("part", "{\"type\":\"fixed\",\"name\":\"Part\",\"size\":1}");
         String schema = "{\"type\":\"record\",\"name\":\"W\",\"fields\":[{\"name\":\"p\",\"type\":\"Part\"}%s]}";
         browser.open("schemas").click("Register schema").fill("Subject", "whole")
-                .fill("Schema", schema.formatted("")).fill("References", "Part=part").click("Check compatibility")
+                .fill("Schema", schema.formatted("")).fill("References", "Part=part")
+                .click("Check compatibility")
                 .await("not registered yet").click("Register").await("Registered version 1");
 
         browser.click("New version").click("Register").await("already version 1")
                 .fill("Schema", HOSTILE).click("Register").until("a refusal", () -> !browser
-                        .script("return `${document.querySelector('[role=alert]:not([hidden])')}`").equals("null"))
+                        .script("return `${document.querySelector('[role=alert]:not([hidden])')}`")
+                        .equals("null"))
                 .fill("Schema", schema.formatted(",{\"name\":\"added\",\"type\":\"int\"}")).click("Register")
                 .await("with compatibility BACKWARD, refuses", "added")
                 .fill("Schema", schema.formatted(",{\"name\":\"added\",\"type\":\"int\",\"default\":0}"))
                 .click("Register").await("Registered version 2", "Changes since version 1");
-        assertThat(cluster.nodes.process(1).output()).containsPattern("User:admin .*POST /subjects/whole/versions");
+        assertThat(cluster.nodes.process(1).output())
+                .containsPattern("User:admin .*POST /subjects/whole/versions");
     }
 
     @Test

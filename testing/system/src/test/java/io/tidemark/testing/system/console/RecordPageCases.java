@@ -89,10 +89,12 @@ class RecordPageCases extends PageCases {
     void aTopicWithSchemasIsWrittenAndSearchedAsItIsShown() throws Exception {
         cluster.createTopic("tiers", 1);
         cluster.register("tiers-key", "\"int\"");
-        cluster.register("shop.Tier", "{\"type\":\"enum\",\"name\":\"Tier\",\"symbols\":[\"BASIC\",\"GOLD\"]}");
+        cluster.register("shop.Tier",
+                "{\"type\":\"enum\",\"name\":\"Tier\",\"symbols\":[\"BASIC\",\"GOLD\"]}");
         browser.open("produce?topic=tiers").fill("Key", "42").fill("Value", "\"GOLD\"")
                 .fill("Subject of the value", "shop.Tier").click("Send").await("Nothing was sent")
-                .fill("Format of the value", "JSON, encoded by its schema").click("Send").await("Wrote offset 0")
+                .fill("Format of the value", "JSON, encoded by its schema").click("Send")
+                .await("Wrote offset 0")
                 .click("Produce").fill("Value", "\"BASIC\"").click("Send").await("Wrote offset 1");
         assertThat(browser.text()).containsPattern("0 1 null schema \\d+ \"BASIC\"");
 
@@ -109,9 +111,11 @@ class RecordPageCases extends PageCases {
         browser.open("produce?topic=counts").fill("Key", "7").fill("Format of the key", "32-bit integer")
                 .fill("Value", count).fill("Format of the value", "64-bit integer").click("Send")
                 .await("0 0 int32 7 int64 " + count)
-                .click("Produce").fill("Key", "8").fill("Value", "-300").click("Send").await("0 1 int32 8 int64 -300")
+                .click("Produce").fill("Key", "8").fill("Value", "-300").click("Send")
+                .await("0 1 int32 8 int64 -300")
                 .fill("Key", "7").click("Search").await("1 record. Covered all 2", count)
-                .fill("Key", "").fill("Text", "-300").click("Search").await("1 record. Covered all 2", "int32 8")
+                .fill("Key", "").fill("Text", "-300").click("Search")
+                .await("1 record. Covered all 2", "int32 8")
                 .click("1").await("Key int32", "Value int64")
                 .open("records?topic=counts&key=00+00+00+08").await("1 record. Covered all 2")
                 .open("records?topic=counts&text=absent").await("0 records. Covered all 2");
@@ -120,7 +124,8 @@ class RecordPageCases extends PageCases {
         cluster.produce("counts", spaced);
         for (String page : List.of("records?topic=counts&from=2", "record?topic=counts&offset=2"))
             assertThat(browser.open(page).await("a b")
-                    .script("return [...document.querySelectorAll('.verbatim')].at(-1).innerText")).isEqualTo(spaced);
+                    .script("return [...document.querySelectorAll('.verbatim')].at(-1).innerText"))
+                    .isEqualTo(spaced);
     }
 
     @Test

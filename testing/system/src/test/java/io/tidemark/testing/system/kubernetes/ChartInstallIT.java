@@ -79,12 +79,14 @@ class ChartInstallIT {
         await("the pods exist", () -> release.get("pods", ".items[*].metadata.name").size() == 3);
         setReady(release, 1);
         setReady(release, 2);
-        await("the policies are in force", () -> !release.kubectl("scale", "statefulset/tidemark", "--replicas=4",
-                "--dry-run=server").run(KubernetesTestbed.PATIENCE).isGood());
+        await("the policies are in force",
+                () -> !release.kubectl("scale", "statefulset/tidemark", "--replicas=4",
+                        "--dry-run=server").run(KubernetesTestbed.PATIENCE).isGood());
 
         output(release.upgrade("--no-hooks", "--set", "image.tag=next"));
         await("a pod is deleted or kept",
-                () -> updatedPods(release) > 0 || output(release.kubectl("get", "events")).contains("waits until all pods"));
+                () -> updatedPods(release) > 0
+                        || output(release.kubectl("get", "events")).contains("waits until all pods"));
         assertThat(updatedPods(release)).isZero();
 
         output(release.kubectl("delete", "pod/tidemark-0"));

@@ -7,6 +7,7 @@ import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.metadata.text.MirrorEventFormatter;
+import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirrorFinding;
@@ -33,6 +34,7 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
             case CHECK -> Stream.of("check " + MirrorEventFormatter.settings(request.getCheck()));
             case SYNCHRONIZE -> Stream.of("synchronize");
             case LIST_SOURCE_OFFSETS -> Stream.of("list the source's offsets");
+            case VERIFY -> Stream.of("verify");
             case CHANGE -> actions(request.getChange(), topics);
             case DESCRIBE, OPERATION_NOT_SET -> Stream.empty();
         };
@@ -55,13 +57,23 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
                     change.getPromote().getTopicIdsList().stream()
                             .map(each -> "promote " + name(each, topics)),
                     change.getPromote().getEnds() ? Stream.of("end") : Stream.empty());
+            case RECOPY -> Stream
+                    .concat(change.getRecopy().getTopicIdsList().stream().map(each -> name(each, topics)),
+                            change.getRecopy().getMovedTopicsList().stream()
+                                    .map(each -> Printable.of(each, MAX_NAME_CHARS)))
+                    .map(each -> "recopy " + each);
             case DELETE -> Stream.of("delete");
             case ADJUST -> change.getAdjust().getPartitionsList().stream()
-                    .map(each -> "adjust " + name(each.getTopicId(), topics)
-                            + (each.hasEra() ? " to era " + each.getEra()
-                                    : MirrorEventFormatter.bounds(each.getPartition(), each.getBounds())));
+                    .map(each -> "adjust " + name(each.getTopicId(), topics) + adjustment(each));
             case APPLY, CHANGE_NOT_SET -> Stream.of("an unsupported change");
         };
+    }
+
+    private static String adjustment(CopyAdjustment wanted) {
+        if (wanted.hasCompacted())
+            return " to count as compacted";
+        return wanted.hasEra() ? " to era " + wanted.getEra()
+                : MirrorEventFormatter.bounds(wanted.getPartition(), wanted.getBounds());
     }
 
     private static String name(UuidValue id, TopicsImage topics) {
@@ -80,7 +92,9 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
         MirrorChanged mirror = complete.getDefinition();
         boolean hasHiddenTopics = mirrors.topicsOf(mirror.getName()).stream()
                 .anyMatch(each -> !visible.mayDescribe(name(each.getTopicId(), visible.topics())));
-        return complete.toBuilder().clearTopics().clearPartitions().clearFindings()
+        return complete.toBuilder().clearTopics().clearPartitions().clearFindings().clearMovedTopics()
+                .addAllMovedTopics(
+                        complete.getMovedTopicsList().stream().filter(visible::mayDescribe).toList())
                 .setDefinition(mirror.toBuilder().setTopics(pattern(mirror.getTopics()))
                         .setExcludedTopics(pattern(mirror.getExcludedTopics()))
                         .setFollowDeletes(pattern(mirror.getFollowDeletes())))
@@ -100,7 +114,7 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
 
     private MirrorFinding finding(MirrorFinding finding) {
         boolean isVisible = switch (finding.getKind()) {
-            case "topic" -> visible.mayDescribe(finding.getName());
+            case "topic", "copy" -> visible.mayDescribe(finding.getName());
             case "group" ->
                 visible.client().may(AclOperation.DESCRIBE, ResourceType.GROUP, finding.getName());
             case "quota" -> visible.client().mayOnCluster(AclOperation.DESCRIBE_CONFIGS);

@@ -57,7 +57,7 @@ public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> l
                     .setHost(each.host())
                     .setPort(each.port())
                     .setSecurityProtocol(each.protocol().id));
-        for (SupportedFeature each : KnownFeatures.ALL)
+        for (SupportedFeature each : KnownFeatures.OF_BROKERS)
             request.features().add(new BrokerRegistrationRequestData.Feature()
                     .setName(each.getName())
                     .setMinSupportedVersion((short) each.getMinLevel())

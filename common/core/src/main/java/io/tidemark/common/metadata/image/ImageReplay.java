@@ -151,7 +151,8 @@ public final class ImageReplay {
             case CLUSTER_FORMED -> formed(record.getClusterFormed());
             case EPOCH_BARRIER -> quorum(quorum.epochStarted(record.getEpochBarrier()));
             case VOTER_ADDED, VOTER_REMOVED -> voter(record);
-            case MIRROR_CHANGED, MIRROR_REMOVED, MIRRORED_TOPIC_CHANGED -> mirror(record);
+            case MIRROR_CHANGED, MIRROR_REMOVED, MIRRORED_TOPIC_CHANGED, MOVED_TOPIC_CHANGED ->
+                mirror(record);
             case EVENT_NOT_SET -> keep(record);
             case NO_OP -> nothingButTheOffsetMoves();
             case SNAPSHOT_HEADER, SNAPSHOT_FOOTER -> throw endOfSnapshot();
@@ -320,6 +321,7 @@ public final class ImageReplay {
         mirrors = switch (record.getEventCase()) {
             case MIRROR_CHANGED -> mirrors.changed(record.getMirrorChanged());
             case MIRROR_REMOVED -> mirrors.removed(record.getMirrorRemoved());
+            case MOVED_TOPIC_CHANGED -> mirrors.changed(record.getMovedTopicChanged());
             default -> mirrors.changed(record.getMirroredTopicChanged());
         };
         changed.mirrors = true;

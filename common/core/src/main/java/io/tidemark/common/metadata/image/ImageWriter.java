@@ -65,6 +65,7 @@ public final class ImageWriter implements Iterator<MetadataRecord> {
         add(image.access().tokens().values(), each -> record().setDelegationTokenChanged(each));
         add(image.mirrors().all(), each -> record().setMirrorChanged(each));
         add(image.mirrors().byTopicId().values(), each -> record().setMirroredTopicChanged(each));
+        add(image.mirrors().movedEvents(), each -> record().setMovedTopicChanged(each));
     }
 
     private <T> void add(Collection<T> values, Function<T, MetadataRecord.Builder> toRecord) {

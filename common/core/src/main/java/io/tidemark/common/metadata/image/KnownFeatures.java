@@ -57,9 +57,20 @@ public final class KnownFeatures {
     /** Says that a controller supports {@link ReplicaDirectories#FULL}; otherwise as {@link #DAMAGED_REPLICAS}. */
     public static final String FULL_REPLICAS = "full.replicas";
 
+    /**
+     * Says that a node supports the excluded groups of mirrors, and the adjustment that marks a copy as compacted;
+     * otherwise as {@link #DAMAGED_REPLICAS}.
+     */
+    public static final String MIRROR_REVISION = "mirror.revision";
+
+    /** The features with which a broker registers. */
+    public static final List<SupportedFeature> OF_BROKERS = Stream
+            .concat(ALL.stream(), Stream.of(feature(MIRROR_REVISION, 1, 1))).toList();
+
     /** The features that a controller announces to the other voters. */
     public static final List<SupportedFeature> OF_CONTROLLERS = Stream
-            .concat(ALL.stream(), Stream.of(feature(DAMAGED_REPLICAS, 1, 1), feature(FULL_REPLICAS, 1, 1)))
+            .concat(OF_BROKERS.stream(),
+                    Stream.of(feature(DAMAGED_REPLICAS, 1, 1), feature(FULL_REPLICAS, 1, 1)))
             .toList();
 
     /** The most that a controller supports whose hello names no features. */
@@ -85,6 +96,12 @@ public final class KnownFeatures {
     public static boolean isSupportedByVoters(ClusterImage image, String name, int level) {
         return image.quorum().voters().values().stream()
                 .allMatch(voter -> isAmong(voter.getFeaturesList(), name, level));
+    }
+
+    /** Whether all voters and all registered brokers support a level of a feature. */
+    public static boolean isSupportedByNodes(ClusterImage image, String name, int level) {
+        return isSupportedByVoters(image, name, level) && image.brokers().all().stream()
+                .allMatch(broker -> isAmong(broker.registration().getFeaturesList(), name, level));
     }
 
     /** Returns why a controller with these features must not use an image, as a sentence; empty if it may. */

@@ -5,22 +5,26 @@ import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirrorRemoved;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.MovedTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedSet;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * The mirrors, and the states of the topics that they copy or have copied.
  *
  * @param byName the definitions, with their secrets
  * @param byTopicId the states, by the id of the topic in this cluster
+ * @param movedByMirror the names of the promoted topics that were deleted; no set is empty
  */
 public record MirrorsImage(TreePMap<String, MirrorChanged> byName,
-        TreePMap<Uuid, MirroredTopicChanged> byTopicId) {
-    static final MirrorsImage EMPTY = new MirrorsImage(TreePMap.empty(), TreePMap.empty());
+        TreePMap<Uuid, MirroredTopicChanged> byTopicId, TreePMap<String, TreePSet<String>> movedByMirror) {
+    static final MirrorsImage EMPTY = new MirrorsImage(TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
 
     /** Returns a definition as it may be shown: its client configs have keys, but no values. */
     public static MirrorChanged withoutSecrets(MirrorChanged mirror) {
@@ -49,6 +53,11 @@ public record MirrorsImage(TreePMap<String, MirrorChanged> byName,
         return byTopicId.values().stream().filter(each -> each.getMirror().equals(mirror)).toList();
     }
 
+    /** The names of a mirror's promoted topics that were deleted. It does not copy them again. */
+    public SortedSet<String> movedTopics(String mirror) {
+        return movedByMirror.getOrDefault(mirror, TreePSet.empty());
+    }
+
     /** Whether only a mirror may write to a topic. */
     public boolean isReadOnly(Uuid topicId) {
         MirroredTopicChanged state = topic(topicId);
@@ -58,14 +67,14 @@ public record MirrorsImage(TreePMap<String, MirrorChanged> byName,
     MirrorsImage changed(MirrorChanged event) {
         if (event.getName().isEmpty())
             throw new IllegalArgumentException("a mirror has no name");
-        return new MirrorsImage(byName.plus(event.getName(), event), byTopicId);
+        return new MirrorsImage(byName.plus(event.getName(), event), byTopicId, movedByMirror);
     }
 
     MirrorsImage removed(MirrorRemoved event) {
         String name = event.getName();
         if (!byName.containsKey(name))
             throw new ContradictingRecord("mirror '" + name + "' was removed, but there is no such mirror");
-        MirrorsImage without = new MirrorsImage(byName.minus(name), byTopicId);
+        MirrorsImage without = new MirrorsImage(byName.minus(name), byTopicId, movedByMirror.minus(name));
         for (MirroredTopicChanged state : topicsOf(name))
             without = without.changed(state.toBuilder().clearMirror().build());
         return without;
@@ -75,11 +84,30 @@ public record MirrorsImage(TreePMap<String, MirrorChanged> byName,
         Uuid id = UuidValues.toUuid(event.getTopicId());
         if (event.getMirror().isEmpty() ? !event.getPromoted() : !byName.containsKey(event.getMirror()))
             throw new ContradictingRecord("topic " + id + " would be copied by a mirror that does not exist");
-        return new MirrorsImage(byName, byTopicId.plus(id, event));
+        return new MirrorsImage(byName, byTopicId.plus(id, event), movedByMirror);
+    }
+
+    /** A node that does not know this kind keeps its records after their mirror is deleted. */
+    MirrorsImage changed(MovedTopicChanged event) {
+        if (!byName.containsKey(event.getMirror()))
+            return this;
+        TreePSet<String> before = movedByMirror.getOrDefault(event.getMirror(), TreePSet.empty());
+        TreePSet<String> after = event.getMoved() ? before.plus(event.getTopic())
+                : before.minus(event.getTopic());
+        return new MirrorsImage(byName, byTopicId, after.isEmpty() ? movedByMirror.minus(event.getMirror())
+                : movedByMirror.plus(event.getMirror(), after));
+    }
+
+    /** Returns the events that restore the moved topics of all mirrors. */
+    List<MovedTopicChanged> movedEvents() {
+        return movedByMirror.keySet().stream().flatMap(mirror -> movedTopics(mirror).stream().map(
+                topic -> MovedTopicChanged.newBuilder().setMirror(mirror).setTopic(topic).setMoved(true)
+                        .build()))
+                .toList();
     }
 
     MirrorsImage withoutTopic(Uuid topicId) {
-        return new MirrorsImage(byName, byTopicId.minus(topicId));
+        return new MirrorsImage(byName, byTopicId.minus(topicId), movedByMirror);
     }
 
     @Override

@@ -56,6 +56,7 @@ public final class EventFormatter {
                 ofSetting(record, before);
             case MIRROR_CHANGED -> MirrorEventFormatter.mirror(record.getMirrorChanged());
             case MIRROR_REMOVED -> "mirror " + record.getMirrorRemoved().getName() + " was removed";
+            case MOVED_TOPIC_CHANGED -> MirrorEventFormatter.moved(record.getMovedTopicChanged());
             case MIRRORED_TOPIC_CHANGED ->
                 topic(record.getMirroredTopicChanged().getTopicId(), before) + " is "
                         + MirrorEventFormatter.state(record.getMirroredTopicChanged());

@@ -5,8 +5,8 @@ import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.MovedTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
-import java.time.Instant;
 import java.util.stream.Collectors;
 
 /** Describes mirrors and their topics. Never shows the value of a client config. */
@@ -22,10 +22,14 @@ public final class MirrorEventFormatter {
                 event.getPromoted() ? "promoted from" : "read-only in",
                 event.getMirror().isEmpty() ? "a deleted mirror" : "mirror " + event.getMirror(),
                 event.getEra(), UuidValues.toUuid(event.getSourceTopicId()),
-                event.getTombstoneHorizonMs() > 0
-                        ? ", tombstone horizon " + Instant.ofEpochMilli(event.getTombstoneHorizonMs()) : "",
+                event.getTombstoneHorizonMs() > 0 ? ", counts as compacted" : "",
                 event.getBoundsList().stream().map(each -> bounds(each.getPartition(), each))
                         .collect(Collectors.joining()));
+    }
+
+    public static String moved(MovedTopicChanged event) {
+        return "mirror %s %s topic %s".formatted(event.getMirror(),
+                event.getMoved() ? "leaves out the moved" : "no longer leaves out", event.getTopic());
     }
 
     public static String bounds(int partition, MirrorBounds bounds) {

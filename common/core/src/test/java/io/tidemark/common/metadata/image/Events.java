@@ -20,6 +20,7 @@ import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.MovedTopicChanged;
 import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.ProducerIdsAllocated;
 import io.tidemark.common.metadata.record.QuotaEntityPart;
@@ -190,6 +191,13 @@ public final class Events {
                 .setSourceClusterId("source")
                 .setTopics(".*").setCopiesAccess(true)
                 .addClientConfigs(ConfigEntry.newBuilder().setKey("ssl.key.password").setValue("hunter2"));
+    }
+
+    public static MetadataRecord moved(String mirror, String topic, boolean isMoved) {
+        return record()
+                .setMovedTopicChanged(
+                        MovedTopicChanged.newBuilder().setMirror(mirror).setTopic(topic).setMoved(isMoved))
+                .build();
     }
 
     public static MetadataRecord mirrored(Uuid topicId, String mirror, boolean isPromoted) {

@@ -64,6 +64,8 @@ public final class RandomHistory {
         if (oneIn(2) && image.mirrors().topicsOf(name).stream().allMatch(MirroredTopicChanged::getPromoted))
             return List
                     .of(Events.record().setMirrorRemoved(MirrorRemoved.newBuilder().setName(name)).build());
+        if (oneIn(3))
+            return List.of(Events.moved(name, "topic-" + random.nextInt(3), !oneIn(3)));
         return pick(image.topics().all(), topic -> Events.mirrored(topic.id(), name, oneIn(2)));
     }
 

@@ -41,7 +41,8 @@ class SchemaTest {
             61 voter_removed
             70 mirror_changed
             71 mirror_removed
-            72 mirrored_topic_changed""";
+            72 mirrored_topic_changed
+            73 moved_topic_changed""";
 
     @Test
     void theNumberOfAKindStaysForEver() {

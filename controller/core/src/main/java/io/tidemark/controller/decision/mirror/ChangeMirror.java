@@ -66,8 +66,12 @@ public final class ChangeMirror {
             case PROMOTE -> ofExisting(name, mirror -> promote(mirror, change.getPromote()));
             case DELETE -> ofExisting(name, this::delete);
             case ADJUST ->
-                ofExisting(name, _ -> new TopicTransitions(batch, name).adjust(change.getAdjust()));
-            case APPLY -> ofExisting(name, mirror -> apply(mirror, change.getApply()));
+                ofExisting(name,
+                        _ -> new TopicTransitions(batch, name).adjust(change.getAdjust(), context.nowMs()));
+            case APPLY ->
+                ofExisting(name, mirror -> refuseIdle(mirror).or(() -> apply(mirror, change.getApply())));
+            case RECOPY -> ofExisting(name, mirror -> refuseIdle(mirror)
+                    .or(() -> new TopicTransitions(batch, name).recopy(change.getRecopy())));
             case CHANGE_NOT_SET -> invalid("The controller does not support this change: upgrade all nodes.");
         };
     }
@@ -77,13 +81,13 @@ public final class ChangeMirror {
         return mirror == null ? Optional.of(MirrorRules.unknown(name)) : change.apply(mirror);
     }
 
-    /** A reversal may replace a mirror that has ended, so that two clusters can change roles under one name. */
+    /** A reversal may replace a mirror, so that two clusters can change roles under one name, and topic by topic. */
     private Optional<Refusal> create(String name, MirrorCreation creation) {
         MirrorChanged wanted = creation.getDefinition().toBuilder().setName(name).clearEnded().build();
         MirrorChanged existing = image.mirrors().mirror(name);
         if (existing == null && image.mirrors().all().size() >= MAX_MIRRORS)
             return invalid("A cluster may have " + MAX_MIRRORS + " mirrors: delete one that has ended.");
-        if (existing != null && !existing.equals(wanted) && !(existing.getEnded()
+        if (existing != null && !existing.equals(wanted) && !((existing.getEnded() || creation.getReplaces())
                 && creation.getReversedTopicsCount() > 0
                 && existing.getSourceClusterId().equals(wanted.getSourceClusterId())))
             return Optional.of(new Refusal(Errors.DUPLICATE_RESOURCE,
@@ -107,7 +111,9 @@ public final class ChangeMirror {
     }
 
     private Optional<Refusal> define(MirrorChanged mirror) {
-        return MirrorRules.refuse(mirror, image.clusterId()).or(() -> batch.define(mirror));
+        return MirrorRules.refuse(mirror, image.clusterId())
+                .or(() -> MirrorRules.refuseForOlderNodes(mirror, image))
+                .or(() -> batch.define(mirror));
     }
 
     private Optional<Refusal> promote(MirrorChanged mirror, MirrorPromotion promotion) {
@@ -134,12 +140,14 @@ public final class ChangeMirror {
                         + remedy);
     }
 
+    private static Optional<Refusal> refuseIdle(MirrorChanged mirror) {
+        return !mirror.getPaused() && !mirror.getEnded() ? Optional.empty()
+                : invalid("The mirror " + mirror.getName() + (mirror.getEnded() ? " has ended" : " is paused")
+                        + ", and copies nothing.");
+    }
+
     /** ACLs come first, so that new topics cannot take their room in the batch. */
     private Optional<Refusal> apply(MirrorChanged mirror, SourceMetadata source) {
-        if (mirror.getPaused() || mirror.getEnded())
-            return invalid(
-                    "The mirror " + mirror.getName() + (mirror.getEnded() ? " has ended" : " is paused")
-                            + ", and copies nothing.");
         if (mirror.getCopiesAccess() && source.hasAcls())
             new CopiedAcls(batch, mirror.getName()).apply(source.getAcls());
         if (mirror.getCopiesAccess() && source.hasQuotas())

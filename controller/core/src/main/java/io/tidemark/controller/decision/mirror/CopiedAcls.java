@@ -2,9 +2,11 @@ package io.tidemark.controller.decision.mirror;
 
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.AclRemoved;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.mirror.SourceAcls;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.access.CreateAcls;
@@ -18,6 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Makes a mirror's ACLs those of its source. The first half of their ids is a hash of the mirror's name, and the second
@@ -25,6 +29,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
  */
 public final class CopiedAcls {
     private final MirrorBatch batch;
+    private final String mirror;
     private final long mark;
 
     /** Set if a Deny cannot be copied; then only changes that take rights away are made. */
@@ -32,6 +37,7 @@ public final class CopiedAcls {
 
     CopiedAcls(MirrorBatch batch, String mirror) {
         this.batch = batch;
+        this.mirror = mirror;
         mark = mark(mirror);
     }
 
@@ -46,15 +52,26 @@ public final class CopiedAcls {
             // Another mirror's copy is no substitute, since its source may revoke it.
             if (isOwn || !marks.contains(each.getId().getHigh()))
                 missing.remove(acl);
-            if (isOwn && !wanted.contains(acl) && (allows(acl) || !lacksDeny))
+            if (isOwn && !wanted.contains(acl) && !namesPromoted(acl) && (allows(acl) || !lacksDeny))
                 records.add(MetadataRecord.newBuilder()
                         .setAclRemoved(AclRemoved.newBuilder().setId(each.getId())).build());
         }
-        missing.stream().filter(each -> !allows(each) || !lacksDeny)
+        missing.stream().filter(each -> !namesPromoted(each) && (!allows(each) || !lacksDeny))
                 .forEach(each -> records.add(CreateAcls.added(each, id(each))));
         batch.add(records).ifPresent(_ -> batch.report("acl", "", records.size()
                 + " changes of ACLs do not fit into one batch, so none is made: make some of them here.",
                 true));
+    }
+
+    /** A broker leaves these alone too, but its change may be from before the promotion. */
+    private boolean namesPromoted(StandardAcl acl) {
+        if (acl.resourceType() != ResourceType.TOPIC.code()
+                || acl.patternType() != PatternType.LITERAL.code())
+            return false;
+        TopicImage topic = batch.image().topics().topic(acl.resourceName());
+        MirroredTopicChanged state = topic == null ? null : batch.image().mirrors().topic(topic.id());
+        return (state != null && state.getPromoted() && state.getMirror().equals(mirror))
+                || batch.image().mirrors().movedTopics(mirror).contains(acl.resourceName());
     }
 
     /** Returns whether applying the source's ACLs would change nothing. */

@@ -37,6 +37,7 @@ import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicRe
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and updates a mirror's topics, through the decisions that serve clients. Not thread-safe. */
@@ -50,8 +51,6 @@ final class CopiedTopics {
     private static final Set<String> IGNORED_CONFIGS = Set.of(TopicKeys.REMOTE_STORAGE_ENABLE.name(),
             RestoredTopic.CONFIG);
 
-    private static final Set<String> COMPACTION_CONFIGS = Set.of(TopicKeys.CLEANUP_POLICY.name(),
-            TopicKeys.DELETE_RETENTION_MS.name());
     private static final String POSTPONED = "Too much has changed at once: it follows in a later synchronization.";
 
     private final MirrorBatch batch;
@@ -70,6 +69,10 @@ final class CopiedTopics {
         MirroredTopicChanged state = topic == null ? null : batch.image().mirrors().topic(topic.id());
         if (Topic.isInternal(source.getName())) {
             batch.report("topic", source.getName(), "An internal topic is not copied.", false);
+        } else if (state == null
+                && batch.image().mirrors().movedTopics(mirror.getName()).contains(source.getName())) {
+            batch.report("topic", source.getName(), "It was promoted and deleted, and is not copied again.",
+                    false);
         } else if (topic == null) {
             attempt("topic", source, () -> create(source));
         } else if (state == null || !state.getMirror().equals(mirror.getName())) {
@@ -93,8 +96,7 @@ final class CopiedTopics {
     private Optional<String> create(SourceTopicDefinition source) {
         CreatableTopic topic = new CreatableTopic().setName(source.getName())
                 .setNumPartitions(Math.clamp(source.getPartitionCount(), 0, BoundedBatch.MAX_NEW_PARTITIONS))
-                .setReplicationFactor(
-                        (short) (mirror.getReplicationFactor() == 0 ? -1 : mirror.getReplicationFactor()));
+                .setReplicationFactor(replicationFactor(source));
         configs(source).filter(ConfigEntry::hasValue).forEach(
                 each -> topic.configs()
                         .add(new CreatableTopicConfig().setName(each.getKey()).setValue(each.getValue())));
@@ -102,12 +104,22 @@ final class CopiedTopics {
         request.topics().add(topic);
         var decided = new CreateTopics().decide(batch.image(), request, context);
         CreatableTopicResult result = decided.response().topics().iterator().next();
+        // The source's replicas may not fit while brokers are cordoned.
+        if (result.errorCode() == Errors.INVALID_REPLICATION_FACTOR.code()
+                && source.getReplicationFactor() > 0)
+            return create(source.toBuilder().clearReplicationFactor().build());
         List<MetadataRecord> records = new ArrayList<>(CreatePartitions.inEra(FIRST_ERA, decided.records()));
         records.addAll(TopicTransitions.records(batch.image(),
                 MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(result.topicId()))
                         .setMirror(mirror.getName()).setSourceTopicId(source.getId()).setEra(FIRST_ERA)
                         .build()));
         return add(result.errorMessage(), records).or(() -> missingPartitions(source, topic.numPartitions()));
+    }
+
+    private short replicationFactor(SourceTopicDefinition source) {
+        int wanted = mirror.getReplicationFactor() > 0 ? mirror.getReplicationFactor()
+                : source.getReplicationFactor();
+        return (short) (wanted > 0 ? Math.min(wanted, Short.MAX_VALUE) : -1);
     }
 
     private Optional<String> grow(SourceTopicDefinition source, int present) {
@@ -143,20 +155,19 @@ final class CopiedTopics {
         request.resources().add(resource);
         var decided = new IncrementalAlterConfigs().decide(batch.image(), request, context);
         List<MetadataRecord> records = new ArrayList<>(decided.records());
-        if (configs(source).anyMatch(each -> COMPACTION_CONFIGS.contains(each.getKey())))
+        if (configs(source).anyMatch(each -> each.getKey().equals(TopicKeys.CLEANUP_POLICY.name())))
             records.addAll(rememberCompaction(topic, state));
         return add(decided.response().responses().getFirst().errorMessage(), records);
     }
 
-    /** Returns the records that note what compaction may have removed under the topic's present configs. */
+    /** Returns the records that let a compacted topic count as one under any later cleanup policy. */
     private List<MetadataRecord> rememberCompaction(TopicImage topic, MirroredTopicChanged state) {
         var config = new TopicConfigs(batch.image(), context).of(topic);
-        long horizonMs = Math.max(1, context.nowMs() - config.get(TopicKeys.DELETE_RETENTION_MS));
         if (!config.get(TopicKeys.CLEANUP_POLICY).contains(TopicConfig.CLEANUP_POLICY_COMPACT)
-                || horizonMs <= state.getTombstoneHorizonMs())
+                || state.getTombstoneHorizonMs() > 0)
             return List.of();
         return TopicTransitions.recordsWithNewEpochs(batch.image(), topic,
-                state.toBuilder().setTombstoneHorizonMs(horizonMs).build(), _ -> true);
+                TopicTransitions.compacted(state, context.nowMs()), _ -> true);
     }
 
     private static Stream<ConfigEntry> configs(SourceTopicDefinition source) {

@@ -73,7 +73,19 @@ public final class MirrorRules {
                 .or(() -> refusePattern("topics", mirror.getTopics()))
                 .or(() -> refusePattern("excluded topics", mirror.getExcludedTopics()))
                 .or(() -> refusePattern("groups", mirror.getGroups()))
+                .or(() -> refusePattern("excluded groups", mirror.getExcludedGroups()))
                 .or(() -> refusePattern("topics that follow deletions", mirror.getFollowDeletes()));
+    }
+
+    /** An older broker would ignore the excluded groups, and an older controller refuse to alter the mirror. */
+    static Optional<Refusal> refuseForOlderNodes(MirrorChanged mirror, ClusterImage image) {
+        MirrorChanged stored = image.mirrors().mirror(mirror.getName());
+        return mirror.getExcludedGroups().isEmpty()
+                || (stored != null && stored.getExcludedGroups().equals(mirror.getExcludedGroups()))
+                || KnownFeatures.isSupportedByNodes(image, KnownFeatures.MIRROR_REVISION, 1)
+                        ? Optional.empty()
+                        : Optional.of(new Refusal(Errors.UNSUPPORTED_VERSION,
+                                "Some nodes do not support --exclude-groups: upgrade all nodes, or use --groups."));
     }
 
     /** Applies the limits of a definition to that of a check, which has no cluster id yet and may have no name. */

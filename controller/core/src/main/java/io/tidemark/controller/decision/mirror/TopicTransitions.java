@@ -11,11 +11,14 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.MovedTopicChanged;
 import io.tidemark.common.metadata.record.ProducerIdsAllocated;
+import io.tidemark.common.metadata.record.TopicDeleted;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.CopyAdjustments;
+import io.tidemark.common.mirror.MirrorRecopy;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import java.util.ArrayList;
@@ -100,8 +103,43 @@ final class TopicTransitions {
         return change(topic, state.toBuilder().setPromoted(true).build(), _ -> true);
     }
 
+    /** Deletes copies and forgets moved topics, so that they are copied again. After a refusal the batch must be discarded. */
+    Optional<Refusal> recopy(MirrorRecopy recopy) {
+        return untilRefused(recopy.getTopicIdsList(), this::deleteCopy)
+                .or(() -> untilRefused(recopy.getMovedTopicsList(), this::forget));
+    }
+
+    private Optional<Refusal> deleteCopy(UuidValue id) {
+        TopicImage topic = topic(id);
+        MirroredTopicChanged state = ownState(id);
+        if (topic == null)
+            return Optional.empty();
+        if (state == null || state.getPromoted())
+            return invalid("The topic " + topic.name() + " is no read-only copy of the mirror " + mirror
+                    + ", and may have records that exist only here.");
+        return batch.add(List.of(MetadataRecord.newBuilder()
+                .setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id)).build()));
+    }
+
+    private Optional<Refusal> forget(String topic) {
+        if (!batch.image().mirrors().movedTopics(mirror).contains(topic))
+            return Optional.empty();
+        if (batch.image().topics().topic(topic) != null)
+            return invalid("The topic " + topic
+                    + " was created here after its promotion: delete it first, or leave it out.");
+        return batch.add(List.of(MetadataRecord.newBuilder()
+                .setMovedTopicChanged(MovedTopicChanged.newBuilder().setMirror(mirror).setTopic(topic))
+                .build()));
+    }
+
+    /** Returns a state in which the topic counts as compacted. */
+    static MirroredTopicChanged compacted(MirroredTopicChanged state, long nowMs) {
+        return state.getTombstoneHorizonMs() > 0 ? state
+                : state.toBuilder().setTombstoneHorizonMs(Math.max(1, nowMs)).build();
+    }
+
     /** Applies the adjustments that are not outdated, and reports the others. Refuses all if one is malformed. */
-    Optional<Refusal> adjust(CopyAdjustments adjustments) {
+    Optional<Refusal> adjust(CopyAdjustments adjustments, long nowMs) {
         Map<UuidValue, List<CopyAdjustment>> byTopic = new LinkedHashMap<>();
         for (CopyAdjustment each : adjustments.getPartitionsList()) {
             MirrorBounds bounds = each.getBounds();
@@ -114,7 +152,7 @@ final class TopicTransitions {
             TopicImage topic = topic(id);
             MirroredTopicChanged state = ownState(id);
             Optional<Refusal> refusal = topic == null || state == null || state.getPromoted() ? missing(id)
-                    : adjustTopic(topic, state, ofTopic);
+                    : adjustTopic(topic, state, ofTopic, nowMs);
             refusal.ifPresent(
                     each -> batch.report("topic", topic == null ? "" : topic.name(), each.why(), false));
         });
@@ -122,7 +160,7 @@ final class TopicTransitions {
     }
 
     private Optional<Refusal> adjustTopic(TopicImage topic, MirroredTopicChanged was,
-            List<CopyAdjustment> wanted) {
+            List<CopyAdjustment> wanted, long nowMs) {
         MirroredTopicChanged.Builder state = was.toBuilder().clearBounds();
         Map<Integer, MirrorBounds> bounds = new TreeMap<>();
         was.getBoundsList().forEach(each -> bounds.put(each.getPartition(), each));
@@ -136,14 +174,17 @@ final class TopicTransitions {
             } else if (each.hasBounds()) {
                 bounds.put(number, each.getBounds().toBuilder().setPartition(number).build());
                 bounded.set(number);
+            } else if (each.getCompacted()) {
+                state.setTombstoneHorizonMs(compacted(was, nowMs).getTombstoneHorizonMs());
             } else {
                 state.setEra(Math.max(state.getEra(), each.getEra()));
             }
         }
-        boolean beginsEra = state.getEra() > was.getEra();
-        return !beginsEra && bounded.isEmpty() ? Optional.empty()
+        boolean concernsAll = state.getEra() > was.getEra()
+                || state.getTombstoneHorizonMs() > was.getTombstoneHorizonMs();
+        return !concernsAll && bounded.isEmpty() ? Optional.empty()
                 : change(topic, state.addAllBounds(bounds.values()).build(),
-                        each -> beginsEra || bounded.get(each));
+                        each -> concernsAll || bounded.get(each));
     }
 
     private Optional<Refusal> change(TopicImage topic, MirroredTopicChanged state, IntPredicate isConcerned) {

@@ -4,6 +4,9 @@ import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.MovedTopicChanged;
 import io.tidemark.common.metadata.record.TopicDeleted;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.BoundedBatch;
@@ -31,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * for instance once by name and once by id, is not deleted: that may be a mistake.
  */
 public final class DeleteTopics implements Decision<DeleteTopicsRequestData, DeleteTopicsResponseData> {
+    /** No further promoted topic is deleted once its mirror remembers so many. */
+    public static final int MAX_MOVED_TOPICS = 50_000;
+
     /**
      * An entry of the request with its topic.
      *
@@ -50,7 +56,7 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         for (Resolved each : all) {
             Object identity = identity(each);
             if (times.getOrDefault(identity, 0) == 1)
-                response.responses().add(answer(each, delete(each, context, batch)));
+                response.responses().add(answer(each, delete(image, each, context, batch)));
             else if (reported.add(identity))
                 response.responses().add(repeated(all.stream()
                         .filter(other -> identity(other).equals(identity)).toList()));
@@ -96,7 +102,8 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         return name == null ? each.state().topicId() : name;
     }
 
-    private static Optional<Refusal> delete(Resolved each, DecisionContext context, BoundedBatch batch) {
+    private static Optional<Refusal> delete(ClusterImage image, Resolved each, DecisionContext context,
+            BoundedBatch batch) {
         boolean byName = each.state().name() != null;
         boolean byId = !each.state().topicId().equals(Uuid.ZERO_UUID);
         TopicImage topic = each.topic();
@@ -110,13 +117,32 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         if (topic == null)
             return byName ? refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.")
                     : refused(Errors.UNKNOWN_TOPIC_ID, "No topic with this id exists.");
-        Optional<Refusal> overQuota = context.quota().charge(topic.partitions().size());
-        if (overQuota.isPresent())
-            return overQuota;
+        return context.quota().charge(topic.partitions().size()).or(() -> addDeletion(image, topic, batch));
+    }
+
+    private static Optional<Refusal> addDeletion(ClusterImage image, TopicImage topic, BoundedBatch batch) {
         TopicDeleted event = TopicDeleted.newBuilder().setTopicId(UuidValues.of(topic.id())).build();
-        return batch.add(List.of(MetadataRecord.newBuilder().setTopicDeleted(event).build()))
-                ? Optional.empty()
-                : Optional.of(BoundedBatch.tooLarge());
+        List<MetadataRecord> records = new ArrayList<>(
+                List.of(MetadataRecord.newBuilder().setTopicDeleted(event).build()));
+        MirrorChanged mirror = promotedFrom(image, topic);
+        if (mirror != null) {
+            if (image.mirrors().movedTopics(mirror.getName()).size() >= MAX_MOVED_TOPICS)
+                return refused(Errors.POLICY_VIOLATION,
+                        "The mirror " + mirror.getName() + " would copy the topic again,"
+                                + " since it remembers " + MAX_MOVED_TOPICS
+                                + " deleted ones already: end it with 'tidemark mirror promote'.");
+            records.add(MetadataRecord.newBuilder().setMovedTopicChanged(MovedTopicChanged.newBuilder()
+                    .setMirror(mirror.getName()).setTopic(topic.name()).setMoved(true)).build());
+        }
+        return batch.add(records) ? Optional.empty() : Optional.of(BoundedBatch.tooLarge());
+    }
+
+    /** Returns the running mirror from which a topic was promoted, and which would otherwise copy it again. */
+    private static @Nullable MirrorChanged promotedFrom(ClusterImage image, TopicImage topic) {
+        MirroredTopicChanged state = image.mirrors().topic(topic.id());
+        MirrorChanged mirror = state == null || !state.getPromoted() ? null
+                : image.mirrors().mirror(state.getMirror());
+        return mirror == null || mirror.getEnded() ? null : mirror;
     }
 
     private static DeletableTopicResult answer(Resolved each, Optional<Refusal> refusal) {

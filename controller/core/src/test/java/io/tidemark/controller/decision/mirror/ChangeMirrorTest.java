@@ -7,6 +7,7 @@ import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -26,6 +27,7 @@ import io.tidemark.common.mirror.MirrorCreation;
 import io.tidemark.common.mirror.MirrorDeletion;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorPromotion;
+import io.tidemark.common.mirror.MirrorRecopy;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.mirror.SourceAcls;
 import io.tidemark.common.mirror.SourceMetadata;
@@ -37,18 +39,22 @@ import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.access.CreateAcls;
 import io.tidemark.controller.decision.config.IncrementalAlterConfigs;
 import io.tidemark.controller.decision.topic.CreatePartitions;
+import io.tidemark.controller.decision.topic.DeleteTopics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,15 +155,102 @@ class ChangeMirrorTest {
     }
 
     @Test
-    void aLongerDeleteRetentionBringsNoTombstonesBack() {
-        accept(apply(source("b", 1).addConfigs(config("cleanup.policy", "compact"))
-                .addConfigs(config("delete.retention.ms", "10"))));
-        accept(apply(source("b", 1).addConfigs(config("delete.retention.ms", "500"))));
-        accept(apply(source("b", 1).addConfigs(config("delete.retention.ms", "900"))));
+    void aLeaderThatFindsAGapMarksTheWholeTopicAsCompacted() {
+        accept(adjust(adjustment("a").setCompacted(true)));
+        assertThat(epochs("a")).containsOnly(ERA_1 + 1);
+        assertThat(image.mirrors().topicsOf("m")).filteredOn(each -> each.getTombstoneHorizonMs() > 0)
+                .extracting(MirroredTopicChanged::getTopicId).containsExactly(UuidValues.of(topic("a").id()));
+    }
 
-        assertThat(image.mirrors().topicsOf("m")).extracting(MirroredTopicChanged::getTombstoneHorizonMs)
-                .containsExactlyInAnyOrder(0L, context.nowMs() - 10);
-        assertThat(epochs("b")).containsExactly(ERA_1 + 1);
+    @Test
+    void aPromotedTopicThatIsDeletedReturnsOnlyOnRequest() {
+        accept(promote(false, "b"));
+        assertThat(delete("a", "b")).containsOnly(Errors.NONE);
+        accept(apply(source("a", 2), source("b", 1)));
+        assertThat(image.topics().all()).extracting(TopicImage::name).containsExactlyInAnyOrder("a", "local");
+
+        MirrorChange.Builder recopy = MirrorChange.newBuilder()
+                .setRecopy(MirrorRecopy.newBuilder().addMovedTopics("b"));
+        image = ClusterImages.withTopic(image, "b", 0);
+        refuse(recopy, "created here after its promotion");
+        delete("b");
+        accept(recopy);
+        accept(apply(source("b", 1)));
+        assertThat(image.mirrors().isReadOnly(topic("b").id())).isTrue();
+    }
+
+    @Test
+    void aMirrorRemembersALimitedNumberOfDeletedTopics() {
+        accept(promote(false, "a", "b"));
+        image = ClusterImages.replayed(image, IntStream.range(1, DeleteTopics.MAX_MOVED_TOPICS)
+                .mapToObj(i -> Events.moved("m", "t" + i, true)).toList());
+        assertThat(delete("a")).containsExactly(Errors.NONE);
+        assertThat(delete("b")).containsExactly(Errors.POLICY_VIOLATION);
+        accept(promote(true));
+        assertThat(delete("b")).containsExactly(Errors.NONE);
+    }
+
+    private List<Errors> delete(String... topics) {
+        var result = new DeleteTopics().decide(image,
+                new DeleteTopicsRequestData().setTopicNames(List.of(topics)), context);
+        image = ClusterImages.replayed(image, result.records());
+        return result.response().responses().stream().map(each -> Errors.forCode(each.errorCode())).toList();
+    }
+
+    @Test
+    void onlyReadOnlyTopicsOfARunningMirrorAreDeletedToBeCopiedAgain() {
+        accept(promote(false, "b"));
+        refuse(recopy("a", "b"), "no read-only copy");
+        refuse(recopy("local"), "no read-only copy");
+        accept(alter(MirrorChanged.PAUSED_FIELD_NUMBER, MirrorChanged.newBuilder().setPaused(true)));
+        refuse(recopy("a"), "paused");
+        accept(alter(MirrorChanged.PAUSED_FIELD_NUMBER, MirrorChanged.newBuilder()));
+        accept(recopy("a"));
+        assertThat(image.topics().topic("a")).isNull();
+    }
+
+    private MirrorChange.Builder recopy(String... topics) {
+        return MirrorChange.newBuilder().setRecopy(MirrorRecopy.newBuilder()
+                .addAllTopicIds(Stream.of(topics).map(each -> UuidValues.of(topic(each).id())).toList()));
+    }
+
+    @Test
+    void aLaterReversalMayReplaceARunningMirrorOfTheSameSource() {
+        MirrorChange.Builder change = reverse("local");
+        MirrorChanged.Builder definition = change.getCreateBuilder().getDefinitionBuilder()
+                .setTopics("local|.*");
+        refuse(change, "already exists");
+        change.getCreateBuilder().setReplaces(true);
+        definition.setSourceClusterId("other");
+        refuse(change, "already exists");
+        definition.setSourceClusterId("source");
+        accept(change);
+        assertThat(image.mirrors().topicsOf("m")).hasSize(3);
+    }
+
+    @Test
+    void groupsAreExcludedOnlyOnceAllNodesSupportIt() {
+        MirrorChange.Builder change = alter(MirrorChanged.EXCLUDED_GROUPS_FIELD_NUMBER,
+                MirrorChanged.newBuilder().setExcludedGroups("app"));
+        for (int id = 0; id < 3; id++) {
+            refuse(change, "upgrade all nodes");
+            image = image.replay(Events.record().setBrokerRegistered(
+                    Events.registration(id, 20 + id).clearFeatures().addAllFeatures(KnownFeatures.OF_BROKERS))
+                    .build());
+        }
+        accept(change);
+        refuse(alter(MirrorChanged.EXCLUDED_GROUPS_FIELD_NUMBER,
+                MirrorChanged.newBuilder().setExcludedGroups("(")), "regular expression");
+    }
+
+    @Test
+    void aCopyGetsTheDefaultReplicasIfTheSourcesDoNotFit() {
+        assertThat(
+                accept(apply(source("c", 1).setReplicationFactor(2), source("d", 1).setReplicationFactor(4))))
+                .isEmpty();
+        assertThat(topic("c").partitions().get(0).replicas().size()).isEqualTo(2);
+        assertThat(topic("d").partitions().get(0).replicas().size())
+                .isEqualTo(topic("b").partitions().get(0).replicas().size());
     }
 
     @Test
@@ -248,6 +341,14 @@ class ChangeMirrorTest {
         assertThat(CopiedAcls.uncopied(image).map(StandardAcl::principal)).containsExactly("User:local");
         accept(acls());
         assertThat(principals()).containsExactly("User:local");
+    }
+
+    @Test
+    void aLateChangeLeavesTheAclsOfAPromotedTopicAlone() {
+        accept(acls(acl("User:ann", true)));
+        accept(promote(false, "a"));
+        accept(acls(acl("User:eve", false)));
+        assertThat(principals()).containsExactly("User:ann");
     }
 
     @Test

@@ -11,9 +11,22 @@ import org.apache.kafka.common.Uuid;
  * @param commitTimestampMs the broker's wall-clock time of the commit
  * @param expireTimestampMs the expiration that old clients could set; -1 for the broker's retention
  * @param topicId of the topic; {@link Uuid#ZERO_UUID} if the client committed by name
+ * @param lastCopiedOffset if a client has committed while the topic was a mirror's read-only copy: the offset that the
+ *     mirror had stored before, or -1; otherwise {@link #NOT_ON_COPY}
  */
 public record CommittedOffset(long offset, int leaderEpoch, String metadata, long commitTimestampMs,
-        long expireTimestampMs, Uuid topicId) {
+        long expireTimestampMs, Uuid topicId, long lastCopiedOffset) {
     public static final int NO_LEADER_EPOCH = -1;
     public static final long NO_TIMESTAMP = -1;
+    public static final long NOT_ON_COPY = Long.MIN_VALUE;
+
+    public CommittedOffset(long offset, int leaderEpoch, String metadata, long commitTimestampMs,
+            long expireTimestampMs, Uuid topicId) {
+        this(offset, leaderEpoch, metadata, commitTimestampMs, expireTimestampMs, topicId, NOT_ON_COPY);
+    }
+
+    /** Returns whether a client has committed it while the topic was a mirror's read-only copy. */
+    public boolean isOnCopy() {
+        return lastCopiedOffset != NOT_ON_COPY;
+    }
 }

@@ -21,10 +21,10 @@ final class OffsetBlock {
     static final int BLOCK_BYTES = 140;
 
     /** The object and the reference to it. */
-    private static final int DETAILS_BYTES = 36;
+    private static final int DETAILS_BYTES = 44;
 
     /** The fields that most offsets lack, or share with their block. */
-    private record Details(String metadata, long expireTimestampMs, Uuid topicId) {}
+    private record Details(String metadata, long expireTimestampMs, Uuid topicId, long lastCopiedOffset) {}
 
     private final TopicPartition first;
     private final Uuid topicId;
@@ -92,7 +92,8 @@ final class OffsetBlock {
                 own == null ? "" : own.metadata(),
                 offsetsAndTimes[2 * at + 1],
                 own == null ? CommittedOffset.NO_TIMESTAMP : own.expireTimestampMs(),
-                own == null ? topicId : own.topicId());
+                own == null ? topicId : own.topicId(),
+                own == null ? CommittedOffset.NOT_ON_COPY : own.lastCopiedOffset());
     }
 
     OffsetBlock plus(int partition, CommittedOffset offset) {
@@ -107,10 +108,11 @@ final class OffsetBlock {
             epochs[at] = offset.leaderEpoch();
         }
         boolean isPlain = offset.metadata().isEmpty() && offset.topicId().equals(topicId)
-                && offset.expireTimestampMs() == CommittedOffset.NO_TIMESTAMP;
+                && offset.expireTimestampMs() == CommittedOffset.NO_TIMESTAMP && !offset.isOnCopy();
         return with(present | bit(partition), values, epochs, partition,
                 isPlain ? null
-                        : new Details(offset.metadata(), offset.expireTimestampMs(), offset.topicId()));
+                        : new Details(offset.metadata(), offset.expireTimestampMs(), offset.topicId(),
+                                offset.lastCopiedOffset()));
     }
 
     /** Removes the offset of a partition that has one. */

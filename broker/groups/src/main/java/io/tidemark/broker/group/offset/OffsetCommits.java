@@ -6,6 +6,7 @@ import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.committed.CommittedOffset;
+import io.tidemark.broker.group.committed.OffsetTable;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
@@ -21,7 +22,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -38,8 +41,11 @@ public final class OffsetCommits {
     private final int metadataMaxBytes;
     private final GroupMembers members;
     private final GroupBudgets budgets;
+    private final Predicate<Uuid> isMirrored;
 
-    OffsetCommits(int metadataMaxBytes, GroupMembers members, GroupBudgets budgets) {
+    OffsetCommits(int metadataMaxBytes, GroupMembers members, GroupBudgets budgets,
+            Predicate<Uuid> isMirrored) {
+        this.isMirrored = isMirrored;
         this.metadataMaxBytes = metadataMaxBytes;
         this.members = members;
         this.budgets = budgets;
@@ -54,7 +60,13 @@ public final class OffsetCommits {
      */
     public void commit(OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        commit(request, mayCommit(request, step), false, step::append, callback, step);
+        commit(request, mayCommit(request, step), Origin.CLIENT, step::append, callback, step);
+    }
+
+    /** As {@link #commit}, for the offsets that a mirror has read from its source. */
+    public void copy(OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> callback,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        commit(request, mayCommit(request, step), Origin.MIRROR, step::append, callback, step);
     }
 
     /**
@@ -69,7 +81,7 @@ public final class OffsetCommits {
         Errors error = isOfMember(request) ? mayCommit(request, step) : checkGroupId(request, step);
         // A member that has not sent SyncGroup yet has read nothing of its new assignment: these offsets are of its
         // last one.
-        commit(request, error == Errors.REBALANCE_IN_PROGRESS ? Errors.NONE : error, true,
+        commit(request, error == Errors.REBALANCE_IN_PROGRESS ? Errors.NONE : error, Origin.TRANSACTION,
                 (records, then) -> step.appendInTransaction(producer.id(), producer.epoch(), records, then),
                 callback, step);
     }
@@ -79,19 +91,24 @@ public final class OffsetCommits {
                 || request.groupInstanceId() != null;
     }
 
+    private enum Origin {
+        CLIENT, TRANSACTION, MIRROR
+    }
+
     /** Appends records as {@link CoordinatorStep#append} does. */
     private interface Appender {
         void append(List<GroupRecord> records, AppendCallback<GroupsState, GroupRecord> then);
     }
 
-    private void commit(OffsetCommitRequestData request, Errors error, boolean isTransactional,
+    private void commit(OffsetCommitRequestData request, Errors error, Origin origin,
             Appender appender,
             Consumer<OffsetCommitResponseData> callback, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (error != Errors.NONE) {
             callback.accept(response(request, (_, _) -> error));
             return;
         }
-        List<OffsetCommitted> requested = records(request, step.wallMs());
+        boolean isTransactional = origin == Origin.TRANSACTION;
+        List<OffsetCommitted> requested = records(request, origin, step);
         OffsetAdmission admission = new OffsetAdmission(budgets, step.newest(), request.groupId(), requested);
         List<OffsetCommitted> admitted = isTransactional ? admission.admittedInTransaction()
                 : admission.admitted();
@@ -127,19 +144,33 @@ public final class OffsetCommits {
         return FieldWriter.fits(request.groupId()) ? Errors.NONE : Errors.INVALID_GROUP_ID;
     }
 
-    private List<OffsetCommitted> records(OffsetCommitRequestData request, long nowMs) {
+    private List<OffsetCommitted> records(OffsetCommitRequestData request, Origin origin,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        long nowMs = step.wallMs();
         long expiresMs = expireTimestampMs(request.retentionTimeMs(), nowMs);
         List<OffsetCommitted> records = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            for (OffsetCommitRequestPartition partition : topic.partitions())
-                if (!isMetadataTooLarge(partition))
-                records.add(new OffsetCommitted(request.groupId(),
-                        new TopicPartition(topic.name(), partition.partitionIndex()),
+            boolean isOnCopy = origin != Origin.MIRROR && isMirrored.test(topic.topicId());
+            for (OffsetCommitRequestPartition partition : topic.partitions()) {
+                if (isMetadataTooLarge(partition))
+                    continue;
+                TopicPartition id = new TopicPartition(topic.name(), partition.partitionIndex());
+                long lastCopied = isOnCopy ? lastCopied(step.newest().offsets(request.groupId()), id)
+                        : CommittedOffset.NOT_ON_COPY;
+                records.add(new OffsetCommitted(request.groupId(), id,
                         new CommittedOffset(partition.committedOffset(),
                                 partition.committedLeaderEpoch(), metadata(partition), nowMs, expiresMs,
-                                topic.topicId())));
+                                topic.topicId(), lastCopied)));
+            }
         }
         return records;
+    }
+
+    private static long lastCopied(OffsetTable stored, TopicPartition partition) {
+        CommittedOffset before = stored.get(partition);
+        if (before == null)
+            return -1;
+        return before.isOnCopy() ? before.lastCopiedOffset() : Math.max(-1, before.offset());
     }
 
     /** Requests of versions 2 to 4 may set the retention of an offset. */

@@ -27,7 +27,7 @@ public final class Offsets {
     public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets,
             Predicate<Uuid> isMirrored) {
         this.members = members;
-        this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets);
+        this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets, isMirrored);
         this.deletions = new OffsetDeletions(members);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
                 new OffsetRetention(settings.offsetsRetentionMs(), members, isMirrored));

@@ -17,7 +17,7 @@ import org.apache.kafka.common.Uuid;
  *     3, 4      leader epoch (int32)
  *     all       metadata   commit timestamp (int64)
  *     1         expire timestamp (int64)
- *     4         tagged fields: 0 = topic id
+ *     4         tagged fields: 0 = topic id, 1000 = last copied offset (int64), which Kafka does not have
  * </pre>
  */
 final class OffsetCommitFormat {
@@ -27,6 +27,7 @@ final class OffsetCommitFormat {
     private static final short WITH_LEADER_EPOCH = 3;
     private static final short WITH_TAGGED_FIELDS = 4;
     private static final int TOPIC_ID_TAG = 0;
+    private static final int LAST_COPIED_TAG = 1_000;
     private static final int TOPIC_ID_BYTES = 16;
 
     /** The longest metadata that is shared: the interner keeps values that no budget counts any more. */
@@ -51,9 +52,13 @@ final class OffsetCommitFormat {
         FieldWriter fields = new FieldWriter().int16(WITH_TAGGED_FIELDS).int64(offset.offset())
                 .int32(offset.leaderEpoch()).compactString(offset.metadata())
                 .int64(offset.commitTimestampMs());
-        return offset.topicId().equals(Uuid.ZERO_UUID) ? fields.varint(0).written()
-                : fields.varint(1).varint(TOPIC_ID_TAG).varint(TOPIC_ID_BYTES).uuid(offset.topicId())
-                        .written();
+        boolean hasTopicId = !offset.topicId().equals(Uuid.ZERO_UUID);
+        fields.varint((hasTopicId ? 1 : 0) + (offset.isOnCopy() ? 1 : 0));
+        if (hasTopicId)
+            fields.varint(TOPIC_ID_TAG).varint(TOPIC_ID_BYTES).uuid(offset.topicId());
+        if (offset.isOnCopy())
+            fields.varint(LAST_COPIED_TAG).varint(Long.BYTES).int64(offset.lastCopiedOffset());
+        return fields.written();
     }
 
     /** Reads a key after its version. */
@@ -71,12 +76,20 @@ final class OffsetCommitFormat {
         String metadata = version >= WITH_TAGGED_FIELDS ? fields.compactString() : fields.string();
         long committed = fields.int64();
         long expires = version == WITH_EXPIRE_TIMESTAMP ? fields.int64() : CommittedOffset.NO_TIMESTAMP;
-        Uuid topicId = version >= WITH_TAGGED_FIELDS
-                ? fields.tagged(TOPIC_ID_TAG, fields::uuid, Uuid.ZERO_UUID)
-                : Uuid.ZERO_UUID;
+        Uuid topicId = Uuid.ZERO_UUID;
+        long lastCopied = CommittedOffset.NOT_ON_COPY;
+        for (int left = version >= WITH_TAGGED_FIELDS ? fields.varint() : 0; left > 0; left--) {
+            int tag = fields.varint();
+            int size = fields.varint();
+            switch (tag) {
+                case TOPIC_ID_TAG -> topicId = fields.uuid();
+                case LAST_COPIED_TAG -> lastCopied = fields.int64();
+                default -> fields.skip(size);
+            }
+        }
         return new CommittedOffset(offset, leaderEpoch,
                 metadata.length() <= MAX_SHARED_CHARS ? recurring.intern(metadata) : metadata, committed,
                 expires,
-                recurring.intern(topicId));
+                recurring.intern(topicId), lastCopied);
     }
 }

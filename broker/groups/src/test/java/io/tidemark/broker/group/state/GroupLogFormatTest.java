@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 class GroupLogFormatTest {
     private static final GroupRecord OFFSET = new GroupRecord.OffsetCommitted("group",
             new TopicPartition("topic", 1), new CommittedOffset(5, 2, "note", 6, -1, new Uuid(3, 4)));
+    private static final GroupRecord OFFSET_ON_COPY = new GroupRecord.OffsetCommitted("group",
+            new TopicPartition("topic", 1), new CommittedOffset(5, 2, "", 6, -1, new Uuid(3, 4), 4));
     private static final GroupRecord GROUP = new GroupRecord.GroupStored("group",
             new StoredGroup("consumer", 3, "range", "m", 7, List.of(new StoredMember("m", null, "client",
                     "/host", 1, 2, ByteString.copyFromUtf8("s"), ByteString.copyFromUtf8("a")))));
@@ -24,7 +26,7 @@ class GroupLogFormatTest {
 
     @Test
     void recordsThatAreCutShortAreDamaged() {
-        for (GroupRecord record : List.of(OFFSET, GROUP)) {
+        for (GroupRecord record : List.of(OFFSET, OFFSET_ON_COPY, GROUP)) {
             ByteBuffer key = format.key(record);
             ByteBuffer value = Objects.requireNonNull(format.value(record));
             assertThat(format.read(key, value)).isEqualTo(record);

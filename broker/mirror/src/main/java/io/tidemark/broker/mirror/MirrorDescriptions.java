@@ -61,7 +61,9 @@ record MirrorDescriptions(BiConsumer<String, Consumer<List<CopyProgress>>> progr
     private static MirrorDescription.Builder stored(ClusterImage image, MirrorChanged mirror,
             Predicate<String> isWanted) {
         MirrorDescription.Builder description = MirrorDescription.newBuilder()
-                .setDefinition(MirrorsImage.withoutSecrets(mirror));
+                .setDefinition(MirrorsImage.withoutSecrets(mirror))
+                .addAllMovedTopics(
+                        image.mirrors().movedTopics(mirror.getName()).stream().filter(isWanted).toList());
         for (MirroredTopicChanged state : image.mirrors().topicsOf(mirror.getName())) {
             TopicImage topic = image.topics().topic(UuidValues.toUuid(state.getTopicId()));
             if (topic != null && isWanted.test(topic.name()))

@@ -6,6 +6,8 @@ import com.google.re2j.PatternSyntaxException;
 import io.tidemark.broker.mirror.client.SourceClients;
 import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.mirror.sync.MirrorSynchronizer;
+import io.tidemark.broker.mirror.verify.CopyVerifier;
+import io.tidemark.broker.mirror.verify.CopyVerifier.Demand;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.mirror.MirrorChange;
@@ -40,17 +42,19 @@ final class MirrorRequests {
     private final MirrorController controller;
     private final MirrorSynchronizer synchronizer;
     private final MirrorDescriptions descriptions;
+    private final CopyVerifier verifier;
     private final AtomicInteger descriptionsInProgress = new AtomicInteger();
     private final AtomicInteger othersInProgress = new AtomicInteger();
 
     /** @param pool matches patterns and lists topics, which may take too long for a shard */
     MirrorRequests(Supplier<ClusterImage> images, Executor pool, MirrorController controller,
-            MirrorSynchronizer synchronizer, MirrorDescriptions descriptions) {
+            MirrorSynchronizer synchronizer, MirrorDescriptions descriptions, CopyVerifier verifier) {
         this.images = images;
         this.pool = pool;
         this.controller = controller;
         this.synchronizer = synchronizer;
         this.descriptions = descriptions;
+        this.verifier = verifier;
     }
 
     /** @param done called once, on any thread */
@@ -102,7 +106,9 @@ final class MirrorRequests {
     private void serve(MirrorRequest request, Consumer<MirrorResponse> done) {
         String name = request.getName();
         switch (request.getOperationCase()) {
-            case DESCRIBE -> describe(descriptions, name, request.getDescribe().getTopics(), done);
+            case DESCRIBE ->
+                describe(descriptions, name, request.getDescribe().getTopics(), Demand.NONE, done);
+            case VERIFY -> describe(descriptions, name, request.getVerify().getTopics(), Demand.ALL, done);
             case CHECK -> synchronizer.check(request.getCheck(), done);
             case SYNCHRONIZE -> synchronize(name, request.getSynchronize().getTopics(), done);
             case LIST_SOURCE_OFFSETS ->
@@ -117,13 +123,13 @@ final class MirrorRequests {
     private void synchronize(String name, String filter, Consumer<MirrorResponse> done) {
         synchronizer.synchronize(name, filter, round -> {
             if (round.getErrorCode() == Errors.NONE.code())
-                describe(descriptions.after(round.getMirrors(0)), name, filter, done);
+                describe(descriptions.after(round.getMirrors(0)), name, filter, Demand.PROMOTION, done);
             else
                 done.accept(round);
         });
     }
 
-    private void describe(MirrorDescriptions source, String name, String filter,
+    private void describe(MirrorDescriptions source, String name, String filter, Demand demand,
             Consumer<MirrorResponse> done) {
         ClusterImage image = images.get();
         List<MirrorChanged> mirrors = image.mirrors().all().stream()
@@ -131,7 +137,9 @@ final class MirrorRequests {
         try {
             source.describe(image, mirrors,
                     filter.isEmpty() ? _ -> true : ClientPattern.compile(filter)::matches,
-                    all -> done.accept(MirrorResponse.newBuilder().addAllMirrors(all).build()));
+                    all -> done.accept(MirrorResponse.newBuilder()
+                            .addAllMirrors(all.stream().map(each -> verifier.review(each, demand)).toList())
+                            .build()));
         } catch (PatternSyntaxException e) {
             done.accept(refused(Errors.INVALID_REGULAR_EXPRESSION,
                     "The pattern of the topics is not a valid regular expression: " + e.getDescription()

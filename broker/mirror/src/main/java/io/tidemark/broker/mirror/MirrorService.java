@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The mirrors of a broker. Their parts are created with the first mirror, or the first request about one. */
 public final class MirrorService implements BrokerService {
     private record Parts(MirrorCopies copies, MirrorSynchronizer synchronizer, MirrorRequests requests,
-            MirrorMetrics metrics) {}
+            MirrorMetrics metrics, Verifications verifications) {}
 
     private final BrokerContext broker;
     private final GroupCoordinators groups;
@@ -56,9 +56,12 @@ public final class MirrorService implements BrokerService {
         MirrorSynchronizer synchronizer = new MirrorSynchronizer(broker, groups, controller, clients,
                 broker.replicas().shards().getLast().shard(), faults);
         MirrorDescriptions descriptions = new MirrorDescriptions(copies::progress, synchronizer::describe);
+        Verifications verifications = new Verifications(broker, copies, clients, faults);
         return new Parts(copies, synchronizer,
-                new MirrorRequests(broker.images(), broker.io(), controller, synchronizer, descriptions),
-                new MirrorMetrics(brokerId, broker.images(), descriptions, copies::copiedBytes));
+                new MirrorRequests(broker.images(), broker.io(), controller, synchronizer, descriptions,
+                        verifications.verifier()),
+                new MirrorMetrics(brokerId, broker.images(), descriptions, copies::copiedBytes),
+                verifications);
     }
 
     @Override
@@ -101,6 +104,7 @@ public final class MirrorService implements BrokerService {
     public void close() {
         Parts existing = parts;
         if (existing != null) {
+            existing.verifications().close();
             existing.copies().close();
             existing.synchronizer().close();
         }

@@ -9,7 +9,8 @@ import org.apache.kafka.common.Uuid;
  * @param id its id in this cluster
  * @param sourceTopicId zero if the source has no topic ids
  * @param followsDeletes whether its first records are deleted when the source deletes them
- * @param tombstoneHorizonMs before which time earlier configs may have removed tombstones; 0 if none has compacted it
+ * @param countsAsCompacted whether the metadata marks the topic as compacted, whatever its cleanup policy
+ * @param mayMark whether the controllers set that mark on request
  */
 record CopyAssignment(TopicIdPartition id, int leaderEpoch, Uuid sourceTopicId, boolean followsDeletes,
-        long tombstoneHorizonMs) {}
+        boolean countsAsCompacted, boolean mayMark) {}

@@ -25,16 +25,11 @@ final class CopyLag {
     /** One that the copy has not reached. It is kept until then, since under load the newest never is reached. */
     private @Nullable Observation target;
     private @Nullable Observation reached;
-
-    /** Takes the place of {@link #reached} for {@link #incompleteMs}: when the log was last empty or another leader's. */
-    private long beganMs;
     private long copiedTimestampMs = RecordBatch.NO_TIMESTAMP;
 
-    CopyLag(Clock clock, LeaderMirroring leader, boolean isCompacted) {
+    CopyLag(Clock clock, LeaderMirroring leader) {
         this.clock = clock;
         this.leader = leader;
-        long wallMs = clock.wallMs();
-        beganMs = clock.monotonicMs() - (isCompacted ? Math.max(0, wallMs - leader.lastAppendMs(wallMs)) : 0);
     }
 
     void observed(long sourceHighWatermark, long atMs) {
@@ -51,18 +46,11 @@ final class CopyLag {
     /** Takes note of the high watermark here. */
     void update() {
         PartitionLog log = leader.log();
-        if (log.logStartOffset() == log.nextOffset())
-            beganMs = clock.monotonicMs();
         if (newest == null || target == null || log.highWatermark() < target.offset())
             return;
         boolean hasAll = log.highWatermark() >= newest.offset();
         reached = hasAll ? newest : target;
         target = hasAll ? null : newest;
-    }
-
-    /** Returns for how long the log has had records without having all later ones. */
-    long incompleteMs() {
-        return clock.monotonicMs() - (reached == null ? beganMs : Math.max(beganMs, reached.atMs()));
     }
 
     /** Sets those lags that are known. */

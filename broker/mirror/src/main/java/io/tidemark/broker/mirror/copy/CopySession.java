@@ -52,6 +52,13 @@ final class CopySession {
     /** When the last fetch that has succeeded was sent, or else the session began. */
     private long checkedMs;
 
+    /** Whether the last response had no records, although the source's log ends later. */
+    private boolean isStarved;
+
+    /** The high watermark of the responses that had room for records and none; -1 if the last one had records. */
+    private long stalledEnd = -1;
+    private long stalledSinceMs;
+
     CopySession(Clock clock, PartitionCopy copy, LeaderMirroring leader, SourceLeader source) {
         this.clock = clock;
         this.copy = copy;
@@ -149,6 +156,35 @@ final class CopySession {
             step = Step.READ_START;
         else
             copy.halt(Halt.shorter(end()));
+    }
+
+    boolean isStarved() {
+        return isStarved;
+    }
+
+    /** Returns for how long the source has returned no records below its high watermark. */
+    long stalledMs() {
+        return stalledEnd < 0 ? 0 : clock.monotonicMs() - stalledSinceMs;
+    }
+
+    /**
+     * Returns the batches of a response, or an empty batch in place of those that compaction has removed from the end
+     * of the source's log (KAFKA-17076). Only Kafka proves that by an empty response, and only for a compacted topic,
+     * which has no remote storage. Other servers also send one while they load records.
+     *
+     * @param hadRoom whether the response would have had a batch of any size
+     */
+    SourceBatches withEndGapFilled(SourceBatches batches, boolean hadRoom, boolean isFromKafka) {
+        long from = step == Step.READ_START ? sourceStart : end();
+        isStarved = batches.isEmpty() && batches.highWatermark() > from;
+        if (isStarved && !hadRoom)
+            return batches;
+        if (stalledEnd < 0)
+            stalledSinceMs = clock.monotonicMs();
+        boolean isRepeated = isStarved && stalledEnd == batches.highWatermark();
+        stalledEnd = isStarved ? batches.highWatermark() : -1;
+        return isRepeated && isFromKafka && leader.log().config().compaction().isOn()
+                ? batches.withEmptyBatch(from, source.epoch()) : batches;
     }
 
     /** @param isAll whether the response had room for more, so that the source has nothing else */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param resumption the bounds with which it can; null if there are none
  */
 record Halt(CopyState state, String problem, @Nullable MirrorBounds resumption) {
-    private static final String KEEP_OR_COPY = " Keep this copy with 'tidemark mirror failover --topics', or delete the topic here to copy it again.";
+    private static final String KEEP_OR_COPY = " Keep this copy with 'tidemark mirror failover --topics', or copy it again with 'tidemark mirror recopy'.";
 
     static final Halt DELETED = new Halt(CopyState.DELETED,
             "The source no longer has the partition. Keep this copy"
@@ -54,14 +54,6 @@ record Halt(CopyState state, String problem, @Nullable MirrorBounds resumption) 
                         + " earlier records if you need them, then discard them with 'tidemark mirror resume --discard'.")
                         .formatted(end, resumption.getLogStartOffset() - 1),
                 resumption);
-    }
-
-    static Halt compacted(long end) {
-        return new Halt(CopyState.OVERTAKEN,
-                "The copy has lagged for longer than delete.retention.ms, so the source may"
-                        + " have removed tombstones and transaction markers after offset " + end + "."
-                        + KEEP_OR_COPY,
-                null);
     }
 
     static Halt otherCluster(String expectedId, String id) {

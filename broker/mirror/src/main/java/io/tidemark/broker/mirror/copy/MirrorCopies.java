@@ -65,6 +65,15 @@ public final class MirrorCopies {
         return found == null ? 0 : found.bytes();
     }
 
+    /** Counts what a verification has read against the mirror's throttle, and returns how many milliseconds it must wait. */
+    public long throttle(String mirror, int bytes) {
+        MirrorTraffic found = traffic.get(mirror);
+        if (found == null)
+            return 0;
+        found.verified(bytes);
+        return found.waitMs();
+    }
+
     /** Closes all connections, without waiting for that. */
     public void close() {
         shards.forEach(each -> each.shard().dispatch(each::close, () -> {}));

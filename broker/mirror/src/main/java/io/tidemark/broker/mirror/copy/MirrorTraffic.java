@@ -43,6 +43,11 @@ final class MirrorTraffic {
         throttle.copied(count);
     }
 
+    /** Counts bytes that are not stored against the limit. */
+    void verified(int count) {
+        throttle.copied(count);
+    }
+
     long bytes() {
         return bytes.sum();
     }

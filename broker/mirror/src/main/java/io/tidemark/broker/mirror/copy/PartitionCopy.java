@@ -4,6 +4,7 @@ import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.CopyAdjustment;
+import io.tidemark.common.mirror.CopyGaps;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.port.Backoff;
@@ -31,14 +32,20 @@ final class PartitionCopy {
     /** A halt may come from a broker with old metadata, or be remedied at the source. */
     private static final int HALT_RECHECK_MS = 3_000;
 
-    /** With a shorter {@code delete.retention.ms}, no copy of a compacted topic could ever catch up in time. */
-    private static final long MIN_DELETE_RETENTION_MS = 60_000;
+    /** After this time the status reports that the source returns no records below its high watermark. */
+    private static final int MAX_STALL_MS = 5_000;
 
     private final Clock clock;
     private final CopyAssignment assignment;
     private final LeaderMirroring leader;
     private final CopyLag lag;
     private final UncheckedTime uncheckedTime = new UncheckedTime();
+
+    /** The end of what earlier leaders have copied, whose gaps are unknown; 0 if they have copied nothing. */
+    private final long inheritedEnd;
+
+    /** The end of the last response with a gap in this epoch; 0 if there was none. */
+    private long observedGapEnd;
     private @Nullable CopySession session;
     private @Nullable Halt halt;
     private @Nullable CopyAdjustment adjustment;
@@ -57,7 +64,8 @@ final class PartitionCopy {
         this.clock = clock;
         this.assignment = assignment;
         this.leader = leader;
-        lag = new CopyLag(clock, leader, isCompacted());
+        lag = new CopyLag(clock, leader);
+        inheritedEnd = isUntouched() ? 0 : leader.log().nextOffset();
         lastAppendMs = clock.monotonicMs();
     }
 
@@ -155,7 +163,8 @@ final class PartitionCopy {
 
     /** Whether any replica may have compacted the log; each does so on its own. */
     boolean isCompacted() {
-        return leader.log().config().compaction().isOn() || assignment.tombstoneHorizonMs() > 0
+        return leader.log().config().compaction().isOn() || assignment.countsAsCompacted()
+                || observedGapEnd > 0
                 || leader.log().cleanedUpTo() > 0;
     }
 
@@ -251,20 +260,15 @@ final class PartitionCopy {
             halt(Halt.otherBatch(log.nextOffset()));
             return false;
         }
-        if (isCompacted()
-                && lag.incompleteMs() > safeLagMs()
-                && batches.hasGapsFrom(log.nextOffset())) {
-            halt(Halt.compacted(log.nextOffset()));
+        boolean hasGap = batches.hasGapsFrom(log.nextOffset());
+        if (hasGap && !isCompacted() && assignment.mayMark()) {
+            // The source may have compacted the topic only for a while, which a later leader must know.
+            await(CopyAdjustment.newBuilder().setCompacted(true));
             return false;
         }
+        if (hasGap)
+            observedGapEnd = batches.nextOffset();
         return ensureEraAfter(batches.makeEpochsAscend(log.latestEpoch()));
-    }
-
-    /** Returns the age up to which the source still has its tombstones. A longer retention brings none back. */
-    private long safeLagMs() {
-        long retentionMs = leader.log().config().compaction().deleteRetentionMs();
-        return Math.max(MIN_DELETE_RETENTION_MS,
-                Math.min(retentionMs, clock.wallMs() - assignment.tombstoneHorizonMs()));
     }
 
     private boolean store(SourceBatches batches) {
@@ -285,7 +289,10 @@ final class PartitionCopy {
         CopyProgress.Builder progress = CopyProgress.newBuilder().setTopic(partition().topic())
                 .setPartition(partition().partition()).setLeaderEpoch(assignment.leaderEpoch())
                 .setLogStartOffset(log.logStartOffset()).setHighWatermark(log.highWatermark())
-                .setLogEndOffset(log.nextOffset());
+                .setLogEndOffset(log.nextOffset()).setSourceLogStartOffset(sourceLogStart)
+                .setTopicId(UuidValues.of(assignment.id().topicId()))
+                .setGaps(CopyGaps.newBuilder().setCompacted(isCompacted()).setObserved(observedGapEnd > 0)
+                        .setEndOffset(isCompacted() ? Math.max(inheritedEnd, observedGapEnd) : 0));
         lag.describe(progress, interruption == null);
         if (halt != null)
             return halt.describe(progress).build();
@@ -300,6 +307,9 @@ final class PartitionCopy {
             return "The leader's disk is full; see 'tidemark cluster status'.";
         if (leader.isUnderMinIsr())
             return "Fewer than min.insync.replicas are in sync here; see 'tidemark cluster status'.";
+        if (session != null && session.stalledMs() > MAX_STALL_MS)
+            return "The source returns no records from offset " + leader.log().nextOffset()
+                    + " on, although its log ends later. Check its disks; if compaction has removed its last batch, write a record there.";
         return Objects.requireNonNullElse(interruption, isLagKnown ? ""
                 : "No fetch has completed for some seconds: the source does not answer, or the throttle is very low.");
     }

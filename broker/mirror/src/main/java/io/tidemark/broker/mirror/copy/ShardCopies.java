@@ -3,6 +3,7 @@ package io.tidemark.broker.mirror.copy;
 import com.google.re2j.PatternSyntaxException;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MirrorChanged;
@@ -77,6 +78,7 @@ final class ShardCopies {
     private Set<CopyAssignment> assignments(MirrorChanged mirror, ClusterImage image, Set<Integer> leaders) {
         Set<CopyAssignment> assigned = new LinkedHashSet<>();
         ClientPattern followsDeletes = ClientPattern.compile(mirror.getFollowDeletes());
+        boolean mayMark = KnownFeatures.isSupportedByVoters(image, KnownFeatures.MIRROR_REVISION, 1);
         for (MirroredTopicChanged state : image.mirrors().topicsOf(mirror.getName())) {
             TopicImage topic = image.topics().topic(UuidValues.toUuid(state.getTopicId()));
             if (topic == null || state.getPromoted())
@@ -88,7 +90,8 @@ final class ShardCopies {
                 if (partition.leader() == brokerId && host.of(id.topicPartition()).equals(context.replicas()))
                     assigned.add(new CopyAssignment(id, partition.leaderEpoch(),
                             UuidValues.toUuid(state.getSourceTopicId()),
-                            matches(followsDeletes, topic.name()), state.getTombstoneHorizonMs()));
+                            matches(followsDeletes, topic.name()), state.getTombstoneHorizonMs() > 0,
+                            mayMark));
             }
         }
         return assigned;

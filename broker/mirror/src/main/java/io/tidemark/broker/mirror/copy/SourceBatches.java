@@ -3,6 +3,8 @@ package io.tidemark.broker.mirror.copy;
 import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 
 /** The whole batches that a fetch has returned for one partition, up to the source's high watermark. */
 final class SourceBatches {
@@ -24,6 +26,16 @@ final class SourceBatches {
             end += batch.sizeInBytes();
         isUnreadable = bytes.limit() > RecordBatch.MAGIC_AT && !isWellFormed(0);
         bytes.limit(end);
+    }
+
+    /** Returns these ends with one batch without records, which covers the offsets up to the high watermark. */
+    SourceBatches withEmptyBatch(long baseOffset, int leaderEpoch) {
+        ByteBuffer empty = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
+        DefaultRecordBatch.writeEmptyHeader(empty, RecordBatch.MAGIC, RecordBatch.NO_PRODUCER_ID, (short) -1,
+                RecordBatch.NO_SEQUENCE, baseOffset,
+                baseOffset + Math.min(highWatermark - 1 - baseOffset, Integer.MAX_VALUE - 1),
+                leaderEpoch, TimestampType.CREATE_TIME, RecordBatch.NO_TIMESTAMP, false, false);
+        return new SourceBatches(empty.flip(), logStartOffset, highWatermark);
     }
 
     private boolean isWellFormed(int at) {
@@ -56,6 +68,14 @@ final class SourceBatches {
     /** Returns a view that is valid until the next call of this object. */
     RecordBatch first() {
         return batch.wrap(bytes, bytes.position());
+    }
+
+    /** Returns the offset after the last batch; 0 if there is none. */
+    long nextOffset() {
+        long next = 0;
+        for (int at = bytes.position(); at < bytes.limit(); at += batch.sizeInBytes())
+            next = batch.wrap(bytes, at).nextOffset();
+        return next;
     }
 
     /** Drops the batches that end below an offset. */

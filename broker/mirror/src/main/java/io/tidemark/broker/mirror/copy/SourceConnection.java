@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.copy;
 
+import io.tidemark.broker.mirror.client.SourceSoftware;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.MirrorChanged;
@@ -28,6 +29,7 @@ final class SourceConnection implements BrokerLink.Listener {
     /** Runs while the connection is being established, and while a request is pending. */
     private Shard.@Nullable Timer deadline;
     private boolean isClosed;
+    private boolean isToKafka;
 
     /** @param onFailure gets a sentence for the operator; not called after {@link #close} */
     SourceConnection(CopyContext context, MirrorChanged mirror, SourceAddress address, Runnable onReady,
@@ -44,8 +46,20 @@ final class SourceConnection implements BrokerLink.Listener {
     public void onConnected() {
         exchange((short) 0, new ApiVersionsRequestData(), response -> {
             versions = (ApiVersionsResponseData) response;
-            onReady.run();
+            if (SourceSoftware.canAsk(versions))
+                exchange(SourceSoftware.VERSION, SourceSoftware.request(), this::identified);
+            else
+                onReady.run();
         });
+    }
+
+    private void identified(ApiMessage response) {
+        isToKafka = SourceSoftware.isKafka((ApiVersionsResponseData) response);
+        onReady.run();
+    }
+
+    boolean isToKafka() {
+        return isToKafka;
     }
 
     /** Returns whether a request may be sent. */

@@ -2,6 +2,7 @@ package io.tidemark.broker.mirror.copy;
 
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.port.Shard;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.IntSupplier;
@@ -80,7 +81,9 @@ final class SourceFetcher {
 
     private void fetch(SourceConnection ready) {
         long throttledMs = traffic.waitMs();
-        SourceRound round = round(each -> each.heldMs() == 0);
+        // A gap at the end of a log shows only where no earlier partition has filled the response.
+        SourceRound round = new SourceRound(sessions.values().stream().filter(each -> each.heldMs() == 0)
+                .sorted(Comparator.comparing(each -> !(ready.isToKafka() && each.isStarved()))).toList());
         // A held partition is looked at again after as long as it has waited: followers need a moment, or minutes.
         long heldMs = sessions.values().stream().mapToLong(CopySession::heldMs).filter(each -> each > 0)
                 .reduce(MAX_WAIT_MS, Math::min);

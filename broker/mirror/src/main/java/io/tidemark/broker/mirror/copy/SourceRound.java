@@ -116,26 +116,32 @@ final class SourceRound {
                         .setFetchOffset(each.beginFetch(isById)).setPartitionMaxBytes(maxBytes)).toList())));
         connection.send(isById ? SourceApi.FETCH_BY_ID : SourceApi.FETCH_BY_NAME, request,
                 FetchResponseData.class,
-                response -> fetched(response, isById, done));
+                response -> fetched(response, isById, connection.isToKafka(), done));
     }
 
     /** A source that enforces a quota leaves partitions out; they are fetched again. */
-    private void fetched(FetchResponseData response, boolean isById, ObjIntConsumer<List<CopySession>> done) {
+    private void fetched(FetchResponseData response, boolean isById, boolean isFromKafka,
+            ObjIntConsumer<List<CopySession>> done) {
         if (response.errorCode() != Errors.NONE.code())
             refuseRest(Errors.forCode(response.errorCode()));
         int bytes = response.responses().stream().flatMap(topic -> topic.partitions().stream())
                 .mapToInt(each -> records(each).remaining()).sum();
         List<CopySession> served = new ArrayList<>();
+        boolean hasRoom = true;
         for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
             String name = isById ? topicNames.getOrDefault(topic.topicId(), "") : topic.topic();
-            topic.partitions()
-                    .forEach(each -> answer(name, each.partitionIndex(), each.errorCode(), session -> {
-                        if (records(each).hasRemaining())
-                            served.add(session);
-                        session.onFetched(
-                                new SourceBatches(records(each), each.logStartOffset(), each.highWatermark()),
-                                bytes == 0);
-                    }));
+            for (PartitionData each : topic.partitions()) {
+                // Only the first partition with records gets a batch that exceeds the limits.
+                hasRoom &= !records(each).hasRemaining();
+                boolean hadRoom = hasRoom && each.preferredReadReplica() < 0;
+                answer(name, each.partitionIndex(), each.errorCode(), session -> {
+                    if (records(each).hasRemaining())
+                        served.add(session);
+                    SourceBatches batches = new SourceBatches(records(each), each.logStartOffset(),
+                            each.highWatermark());
+                    session.onFetched(session.withEndGapFilled(batches, hadRoom, isFromKafka), bytes == 0);
+                });
+            }
         }
         done.accept(served, bytes);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.AclValidation;
 import io.tidemark.common.access.StandardAcl;
@@ -46,7 +47,7 @@ record AccessSync(SyncRound round) {
         DescribeAclsResponseData response = round.source().anyBroker().call(
                 new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build().data(),
                 DescribeAclsResponseData.class);
-        Optional<AccessSettings> here = AccessSettings.of(round.here().broker().config());
+        Optional<AccessSettings> here = AccessSettings.of(round.here().config());
         if (response.errorCode() == Errors.SECURITY_DISABLED.code()) {
             if (here.isPresent())
                 round.findings().note("acl", "",
@@ -80,7 +81,7 @@ record AccessSync(SyncRound round) {
     }
 
     private void requireAuthorizer() {
-        String authorizer = round.here().broker().config().get(SecurityKeys.AUTHORIZER_CLASS_NAME);
+        String authorizer = round.here().config().get(SecurityKeys.AUTHORIZER_CLASS_NAME);
         if (authorizer.isEmpty())
             round.findings().block("acl", "",
                     "The source has ACLs, but this cluster has no authorizer, so every client"

@@ -2,14 +2,18 @@ package io.tidemark.broker.mirror.sync;
 
 import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.committed.OffsetTable;
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.mirror.MirrorFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -48,6 +52,45 @@ record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePart
     boolean isUnstable() {
         return offsets.values().stream()
                 .anyMatch(each -> each.errorCode() == Errors.UNSTABLE_OFFSET_COMMIT.code());
+    }
+
+    /** Reports offsets that the copy can never reach. The source's ends must have been read after the offsets. */
+    void reportBeyond(Map<TopicPartition, Long> sourceEnds, SyncFindings findings) {
+        offsets.forEach((partition, offset) -> {
+            long end = sourceEnds.getOrDefault(partition.topicPartition(), Long.MAX_VALUE);
+            if (end >= 0 && offset.committedOffset() > end)
+                findings.block("group", group,
+                        "Its offset %d is beyond the end of %s at the source, %d: reset it there."
+                                .formatted(offset.committedOffset(), partition.topicPartition(), end));
+        });
+    }
+
+    /**
+     * Leaves out the partitions in which a client has committed here, unless the group has since got at least as far
+     * at the source.
+     *
+     * @param kept gets a finding for each partition that keeps another offset than the source's
+     */
+    CopiedOffsets withoutOwnCommits(OffsetTable stored, Consumer<MirrorFinding> kept) {
+        Map<TopicIdPartition, OffsetFetchResponsePartition> rest = new LinkedHashMap<>(offsets);
+        offsets.forEach((partition, offset) -> {
+            CommittedOffset own = stored.get(partition.topicPartition());
+            if (own == null || !own.isOnCopy())
+                return;
+            boolean hasChanged = offset.committedOffset() != own.lastCopiedOffset();
+            if (hasChanged && offset.committedOffset() >= own.offset())
+                return;
+            rest.remove(partition);
+            if (offset.committedOffset() != own.offset())
+                kept.accept(MirrorFinding
+                        .newBuilder().setKind("group").setName(group).setBlocking(hasChanged).setMessage(
+                                ("It keeps the offset that it has committed here in %s, and has %s at the source. If it has moved, use"
+                                        + " 'tidemark mirror alter --exclude-groups'; if not, delete it here to get the source's offsets.")
+                                        .formatted(partition.topic(), hasChanged
+                                                ? "also committed a lower one" : "not committed since"))
+                        .build());
+        });
+        return new CopiedOffsets(group, rest);
     }
 
     /** Lowers offsets to the high watermarks here; after a failover a higher one would skip new records. */

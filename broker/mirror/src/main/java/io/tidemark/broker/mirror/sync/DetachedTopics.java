@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
@@ -41,6 +42,8 @@ final class DetachedTopics {
                 all.add(name);
         }
         isSourceEmptied = !all.isEmpty() && !hasOriginal;
+        promoted.addAll(image.mirrors().movedTopics(mirror));
+        promoted.stream().filter(name -> image.topics().topic(name) != null).forEach(all::add);
     }
 
     /**

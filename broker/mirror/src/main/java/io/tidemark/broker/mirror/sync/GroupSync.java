@@ -1,19 +1,24 @@
 package io.tidemark.broker.mirror.sync;
 
 import io.tidemark.broker.coordinator.CoordinatorRuntime;
+import io.tidemark.broker.group.committed.OffsetTable;
 import io.tidemark.broker.group.state.GroupKeys;
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.mirror.MirrorFinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -43,6 +48,9 @@ final class GroupSync {
     private static final String OFFSETS_TOPIC = Topic.GROUP_METADATA_TOPIC_NAME;
     private static final Set<String> IDLE_STATES = Set.of("Empty", "Dead");
 
+    /** @param kept the findings for the offsets that clients have committed here */
+    private record CommitOutcome(Errors error, Set<MirrorFinding> kept) {}
+
     private final SyncRound round;
     private final SyncFindings findings;
     private final OwnCluster here;
@@ -58,7 +66,7 @@ final class GroupSync {
         this.round = round;
         findings = round.findings();
         here = round.here();
-        isSelected = MirrorScope.matcher(round.source().mirror().getGroups());
+        isSelected = MirrorScope.groups(round.source().mirror());
         mirrored.forEach(each -> copies.computeIfAbsent(each.name(), image.topics()::topic));
         mirrored.forEach(topic -> topic.partitions().forEach(each -> sourceLeaders
                 .put(new TopicPartition(topic.name(), each.partitionIndex()), each.leaderId())));
@@ -68,13 +76,16 @@ final class GroupSync {
         if (copies.isEmpty() && !round.isCheck())
             return;
         if (!round.isCheck() && ownCoordinators().isEmpty()) {
-            here.broker().topics().createMissing(OFFSETS_TOPIC, null);
+            here.groups().createTopic();
             here.awaitImage(image -> image.topics().topic(OFFSETS_TOPIC) != null);
         }
         List<Integer> own = ownCoordinators();
         List<Integer> ofSource = sourceCoordinators();
         for (int id : round.source().brokerIds())
             findings.attempt("group", "", () -> copyFrom(round.source().broker(id)));
+        if (round.isForPromotion() && !findings.isStable())
+            findings.inform("transaction",
+                    () -> round.findHangingTransactions(List.of(round.source().topic(OFFSETS_TOPIC))));
         // No broker lists or copies a group that has no coordinator, or moves to another one meanwhile.
         if (!round.source().brokerIds().containsAll(ofSource) || !ofSource.equals(sourceCoordinators()))
             findings.fail("group", "", "Some coordinators of the source are unavailable or have just moved.");
@@ -124,7 +135,7 @@ final class GroupSync {
         TopicImage topic = here.image().topics().topic(OFFSETS_TOPIC);
         return topic != null
                 && topic.partitions().get(CoordinatorRuntime.partitionOf(group, topic.partitions().size()))
-                        .leader() == here.broker().images().brokerId();
+                        .leader() == here.images().brokerId();
     }
 
     private void copy(SourceAdmin.Broker broker, List<ListedGroup> groups) {
@@ -133,7 +144,7 @@ final class GroupSync {
         List<CopiedOffsets> found = new ArrayList<>();
         for (int i = 0; i < groups.size(); i++) {
             ListedGroup group = groups.get(i);
-            OffsetFetchResponseData response = SyncFailure.await(responses.get(i));
+            OffsetFetchResponseData response = round.source().await(responses.get(i));
             findings.attempt("group", group.groupId(), () -> found.add(read(broker, group, response)));
         }
         found.removeIf(each -> each.offsets().isEmpty());
@@ -161,7 +172,7 @@ final class GroupSync {
             return offsets;
         findings.unstable(id);
         // A busy application may have an open transaction in every round, and a failover needs its offsets too.
-        return CopiedOffsets.of(id, SyncFailure.await(fetch(broker, id, false)), copies);
+        return CopiedOffsets.of(id, round.source().await(fetch(broker, id, false)), copies);
     }
 
     private void commit(List<CopiedOffsets> groups) {
@@ -172,15 +183,19 @@ final class GroupSync {
         highest.entrySet().removeIf(each -> each.getValue() <= ends.getOrDefault(each.getKey(), -1L));
         if (!highest.isEmpty())
             ends.putAll(here.highWatermarks(highest));
-        Map<String, CompletableFuture<Errors>> results = new LinkedHashMap<>();
+        if (round.isForPromotion())
+            reportUnreachable(groups, highest);
+        Map<String, CompletableFuture<CommitOutcome>> results = new LinkedHashMap<>();
         withValidEpochs(groups.stream().map(each -> each.clamped(ends, findings)).toList())
                 .forEach(each -> results.put(each.group(), submit(each)));
         results.forEach((group, result) -> {
-            Errors error = SyncFailure.await(result);
+            CommitOutcome outcome = round.source().await(result);
+            outcome.kept().forEach(findings::add);
+            Errors error = outcome.error();
             if (error == Errors.NON_EMPTY_GROUP)
                 findings.block("group", group,
                         "It has members here, so its offsets are not copied: stop them until the"
-                                + " promotion, or exclude it with 'tidemark mirror alter --groups'.");
+                                + " promotion, or exclude it with 'tidemark mirror alter --exclude-groups'.");
             else if (error != Errors.NONE)
                 findings.fail("group", group, "Failed to commit its offsets here: " + error + ".");
         });
@@ -202,31 +217,45 @@ final class GroupSync {
         return groups.stream().flatMap(each -> each.epochsNotWithin(ends).stream()).toList();
     }
 
-    /** Checks for a promotion and for members in the same step that commits. */
-    private CompletableFuture<Errors> submit(CopiedOffsets offsets) {
-        CompletableFuture<Errors> result = new CompletableFuture<>();
-        here.groups().<Errors>submit(offsets.group(), (machine, step, done) -> {
-            OffsetCommitRequestData request = offsets.toCommit(
-                    List.of(step.newest().offsets(offsets.group()),
-                            step.committed().offsets(offsets.group())),
-                    here.image().mirrors()::isReadOnly, step.wallMs() - refreshMs());
-            if (here.broker().images().isSessionExpired())
+    private void reportUnreachable(List<CopiedOffsets> groups, Map<TopicIdPartition, Long> highest) {
+        List<MetadataResponseTopic> behind = highest.keySet().stream()
+                .filter(each -> highest.getOrDefault(each, 0L) > ends.getOrDefault(each, Long.MAX_VALUE))
+                .map(TopicIdPartition::topic).distinct().map(round.metadata().topics()::find).toList();
+        findings.inform("group", () -> {
+            Map<TopicPartition, Long> sourceEnds = new SourceLogs(round.source(), behind).highWatermarks();
+            groups.forEach(each -> each.reportBeyond(sourceEnds, findings));
+        });
+    }
+
+    /** Checks for a promotion, for members and for their commits in the same step that commits. */
+    private CompletableFuture<CommitOutcome> submit(CopiedOffsets offsets) {
+        CompletableFuture<CommitOutcome> result = new CompletableFuture<>();
+        here.groups().<CommitOutcome>submit(offsets.group(), (machine, step, done) -> {
+            Set<MirrorFinding> kept = new LinkedHashSet<>();
+            OffsetTable newest = step.newest().offsets(offsets.group());
+            boolean hasMembers = step.newest().memberCount(offsets.group()) > 0;
+            OffsetCommitRequestData request = offsets.withoutOwnCommits(newest, kept::add).toCommit(
+                    List.of(newest, step.committed().offsets(offsets.group())),
+                    here.image().mirrors()::isReadOnly,
+                    hasMembers ? Long.MIN_VALUE : step.wallMs() - refreshMs());
+            Consumer<Errors> finish = error -> done.accept(new CommitOutcome(error, kept));
+            if (here.images().isSessionExpired())
                 // The metadata may lack a promotion.
-                done.accept(Errors.COORDINATOR_NOT_AVAILABLE);
+                finish.accept(Errors.COORDINATOR_NOT_AVAILABLE);
             else if (request.topics().isEmpty())
-                done.accept(Errors.NONE);
-            else if (step.newest().memberCount(offsets.group()) > 0)
-                done.accept(Errors.NON_EMPTY_GROUP);
+                finish.accept(Errors.NONE);
+            else if (hasMembers)
+                finish.accept(Errors.NON_EMPTY_GROUP);
             else
-                machine.offsets().commits().commit(request, response -> done.accept(firstError(response)),
+                machine.offsets().commits().copy(request, response -> finish.accept(firstError(response)),
                         step);
-        }, error -> error, result::complete);
+        }, error -> new CommitOutcome(error, Set.of()), result::complete);
         return result;
     }
 
     /** An unchanged offset is committed again at this age, so most of its retention is left at the promotion. */
     private long refreshMs() {
-        return TimeUnit.MINUTES.toMillis(here.broker().config().get(GroupKeys.OFFSETS_RETENTION_MINUTES))
+        return TimeUnit.MINUTES.toMillis(here.config().get(GroupKeys.OFFSETS_RETENTION_MINUTES))
                 / 10;
     }
 

@@ -23,7 +23,9 @@ final class MirrorScope {
 
     /** How a topic of the source relates to the one of its name here. */
     enum Relation {
-        MISSING, MIRRORED, PROMOTED,
+        MISSING, MIRRORED,
+        /** The one here was promoted, and may have been deleted or created again since. */
+        PROMOTED,
         /** The one here is the copy of an earlier topic of the source. */
         RECREATED,
         /** The one here does not belong to the mirror. */
@@ -42,8 +44,12 @@ final class MirrorScope {
     }
 
     /** An empty expression matches nothing. */
-    static Predicate<String> matcher(String expression) {
+    private static Predicate<String> matcher(String expression) {
         return expression.isEmpty() ? _ -> false : ClientPattern.compile(expression)::matches;
+    }
+
+    static Predicate<String> groups(MirrorChanged mirror) {
+        return matcher(mirror.getGroups()).and(matcher(mirror.getExcludedGroups()).negate());
     }
 
     /** Returns the topics that match the mirror's expressions or have a copy already, sorted by name. */
@@ -61,6 +67,8 @@ final class MirrorScope {
 
     Relation relation(MetadataResponseTopic topic, ClusterImage image) {
         MirroredTopicChanged state = stateOf(topic.name(), image);
+        if (state == null && image.mirrors().movedTopics(mirror).contains(topic.name()))
+            return Relation.PROMOTED;
         if (state == null)
             return image.topics().topic(topic.name()) == null ? Relation.MISSING : Relation.CONFLICTING;
         if (state.getPromoted())

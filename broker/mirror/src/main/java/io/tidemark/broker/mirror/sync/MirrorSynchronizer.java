@@ -3,6 +3,8 @@ package io.tidemark.broker.mirror.sync;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.mirror.client.SourceClients;
 import io.tidemark.broker.mirror.port.MirrorController;
+import io.tidemark.broker.mirror.port.ResultWaiter;
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.MirrorsImage;
@@ -42,7 +44,7 @@ public final class MirrorSynchronizer {
     /** @param shard owns the connections to the sources; not the metadata shard, since responses can be large */
     public MirrorSynchronizer(BrokerContext broker, GroupCoordinators groups, MirrorController controller,
             SourceClients clients, Shard shard, FaultHandler faults) {
-        here = new OwnCluster(broker, groups, controller);
+        here = OwnCluster.of(broker, groups, controller);
         this.clients = clients;
         this.shard = shard;
         this.faults = faults;
@@ -62,9 +64,11 @@ public final class MirrorSynchronizer {
         });
         for (MirrorChanged each : mirrors.all()) {
             SyncWorker worker = workers.computeIfAbsent(each.getName(),
-                    _ -> new SyncWorker(here, new SourceAdmin(shard, clients, each), faults));
+                    _ -> new SyncWorker(here, admin(clients, each),
+                            new BoundedPool("mirror-sync-" + each.getName(), 1,
+                                    SyncWorker.MAX_WAITING_REQUESTS, faults)));
             if (!worker.mirror().equals(each))
-                worker.redefine(new SourceAdmin(shard, clients, each));
+                worker.redefine(admin(clients, each));
         }
         clients.retain(mirrors.all());
     }
@@ -100,9 +104,13 @@ public final class MirrorSynchronizer {
 
     private MirrorResponse examine(MirrorChanged definition) {
         try (SourceClients temporary = clients.temporary();
-                SourceAdmin source = new SourceAdmin(shard, temporary, definition)) {
+                SourceAdmin source = admin(temporary, definition)) {
             return SyncRound.check(here, source);
         }
+    }
+
+    private SourceAdmin admin(SourceClients connector, MirrorChanged mirror) {
+        return new SourceAdmin(shard, connector, ResultWaiter.BLOCKING, mirror);
     }
 
     private SyncWorker worker(String mirror) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.mirror.sync;
 
 import io.tidemark.broker.mirror.port.SourceConnector;
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.MirrorChanged;

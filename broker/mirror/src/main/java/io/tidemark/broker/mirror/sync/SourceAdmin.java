@@ -1,6 +1,9 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.mirror.client.SourceSoftware;
+import io.tidemark.broker.mirror.port.ResultWaiter;
 import io.tidemark.broker.mirror.port.SourceConnector;
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
@@ -19,7 +22,9 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Utils;
@@ -52,10 +57,13 @@ final class SourceAdmin implements AutoCloseable {
             Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, new Range(1, 4)),
             Map.entry(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, new Range(0, 0)),
             Map.entry(ApiKeys.DESCRIBE_DELEGATION_TOKEN, new Range(1, 3)),
-            Map.entry(ApiKeys.LIST_CONFIG_RESOURCES, new Range(1, 1)));
+            Map.entry(ApiKeys.LIST_CONFIG_RESOURCES, new Range(1, 1)),
+            Map.entry(ApiKeys.DESCRIBE_PRODUCERS, new Range(0, 0)),
+            Map.entry(ApiKeys.LIST_TRANSACTIONS, new Range(0, 0)),
+            Map.entry(ApiKeys.DESCRIBE_TRANSACTIONS, new Range(0, 0)));
 
     /** A connection to a broker that has the source's cluster id. */
-    record Broker(RequestPipeline pipeline, ApiVersionsResponseData versions) {
+    record Broker(RequestPipeline pipeline, ApiVersionsResponseData versions, ResultWaiter waiter) {
         /** Returns the newest version that both sides have; -1 if there is none. */
         short version(ApiKeys key) {
             Range own = Objects.requireNonNull(VERSIONS.get(key));
@@ -77,12 +85,19 @@ final class SourceAdmin implements AutoCloseable {
         }
 
         <R> R call(ApiMessage request, Class<R> response) {
-            return SyncFailure.await(send(request, response::cast));
+            return waiter.await(send(request, response::cast));
+        }
+
+        boolean isKafka() {
+            return SourceSoftware.canAsk(versions) && waiter.await(pipeline.send(SourceSoftware.VERSION,
+                    SourceSoftware.request(),
+                    response -> SourceSoftware.isKafka((ApiVersionsResponseData) response)));
         }
     }
 
     private final Shard shard;
     private final SourceConnector connector;
+    private final ResultWaiter waiter;
     private final MirrorChanged mirror;
     private final Map<Node, RequestPipeline> pipelines = new ConcurrentHashMap<>();
     private final Map<Node, Broker> verified = new HashMap<>();
@@ -91,9 +106,10 @@ final class SourceAdmin implements AutoCloseable {
     private String clusterId;
     private volatile boolean isClosed;
 
-    SourceAdmin(Shard shard, SourceConnector connector, MirrorChanged mirror) {
+    SourceAdmin(Shard shard, SourceConnector connector, ResultWaiter waiter, MirrorChanged mirror) {
         this.shard = shard;
         this.connector = connector;
+        this.waiter = waiter;
         this.mirror = mirror;
         clusterId = mirror.getSourceClusterId();
     }
@@ -102,13 +118,28 @@ final class SourceAdmin implements AutoCloseable {
         return mirror;
     }
 
+    <T> T await(CompletableFuture<T> result) {
+        return waiter.await(result);
+    }
+
+    /** Reads one topic and all brokers. A topic that the source does not show has no partitions. */
+    MetadataResponseTopic topic(String name) {
+        MetadataResponseData metadata = withBrokers(metadata(anyBroker(),
+                new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(name)))));
+        return Objects.requireNonNullElseGet(metadata.topics().find(name),
+                () -> new MetadataResponseTopic().setName(name));
+    }
+
     /** Reads all topics and brokers, and verifies the cluster id. */
     MetadataResponseData metadata(boolean withTopicRights) {
         Broker broker = anyBroker();
         boolean hasRights = broker.version(ApiKeys.METADATA) >= 8;
-        MetadataResponseData metadata = metadata(broker, new MetadataRequestData().setTopics(null)
+        return withBrokers(metadata(broker, new MetadataRequestData().setTopics(null)
                 .setIncludeClusterAuthorizedOperations(hasRights)
-                .setIncludeTopicAuthorizedOperations(hasRights && withTopicRights));
+                .setIncludeTopicAuthorizedOperations(hasRights && withTopicRights)));
+    }
+
+    private MetadataResponseData withBrokers(MetadataResponseData metadata) {
         advertised.clear();
         metadata.brokers().forEach(
                 each -> advertised.put(each.nodeId(), new Node(each.nodeId(), each.host(), each.port())));
@@ -189,8 +220,9 @@ final class SourceAdmin implements AutoCloseable {
         pipelines.put(node, pipeline);
         if (isClosed)
             pipeline.close();
-        Broker broker = new Broker(pipeline, SyncFailure.await(
-                pipeline.send((short) 0, new ApiVersionsRequestData(), ApiVersionsResponseData.class::cast)));
+        Broker broker = new Broker(pipeline, waiter.await(
+                pipeline.send((short) 0, new ApiVersionsRequestData(), ApiVersionsResponseData.class::cast)),
+                waiter);
         metadata(broker, new MetadataRequestData());
         return broker;
     }

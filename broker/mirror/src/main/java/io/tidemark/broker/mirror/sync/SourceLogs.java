@@ -1,5 +1,7 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.mirror.port.SyncFailure;
+import io.tidemark.broker.mirror.verify.ComparedLog.LogEnds;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.SourceTopic;
 import java.util.ArrayList;
@@ -53,10 +55,8 @@ final class SourceLogs {
     List<SourceTopic> describe() {
         Map<TopicPartition, Long> starts = offsets(ListOffsetsRequest.EARLIEST_TIMESTAMP,
                 IsolationLevel.READ_UNCOMMITTED);
-        Map<TopicPartition, Long> stable = offsets(ListOffsetsRequest.LATEST_TIMESTAMP,
-                IsolationLevel.READ_COMMITTED);
-        Map<TopicPartition, Long> ends = offsets(ListOffsetsRequest.LATEST_TIMESTAMP,
-                IsolationLevel.READ_UNCOMMITTED);
+        Map<TopicPartition, Long> stable = lastStableOffsets();
+        Map<TopicPartition, Long> ends = highWatermarks();
         return topics.stream().map(topic -> {
             SourceTopic.Builder described = SourceTopic.newBuilder().setName(topic.name())
                     .addAllLogStartOffsets(values(topic, starts))
@@ -70,6 +70,21 @@ final class SourceLogs {
         }).toList();
     }
 
+    LogEnds ends(TopicPartition partition) {
+        return new LogEnds(
+                value(partition,
+                        offsets(ListOffsetsRequest.EARLIEST_TIMESTAMP, IsolationLevel.READ_UNCOMMITTED)),
+                value(partition, lastStableOffsets()), value(partition, highWatermarks()));
+    }
+
+    Map<TopicPartition, Long> highWatermarks() {
+        return offsets(ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    Map<TopicPartition, Long> lastStableOffsets() {
+        return offsets(ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_COMMITTED);
+    }
+
     private static Stream<TopicPartition> partitions(MetadataResponseTopic topic) {
         // A topic with an error is listed without partitions, and must not pass as empty.
         return IntStream.range(0, Math.max(1, topic.partitions().size()))
@@ -77,10 +92,12 @@ final class SourceLogs {
     }
 
     private static List<Long> values(MetadataResponseTopic topic, Map<TopicPartition, Long> found) {
-        return partitions(topic).map(each -> Optional.ofNullable(found.get(each)).filter(value -> value >= 0)
-                .orElseThrow(
-                        () -> new SyncFailure("The source has not returned the offsets of " + each + ".")))
-                .toList();
+        return partitions(topic).map(each -> value(each, found)).toList();
+    }
+
+    private static long value(TopicPartition partition, Map<TopicPartition, Long> found) {
+        return Optional.ofNullable(found.get(partition)).filter(value -> value >= 0).orElseThrow(
+                () -> new SyncFailure("The source has not returned the offsets of " + partition + "."));
     }
 
     private Map<TopicPartition, Long> offsets(long timestamp, IsolationLevel isolation) {
@@ -95,7 +112,7 @@ final class SourceLogs {
             responses.add(source.broker(leader).send(request, ListOffsetsResponseData.class::cast));
         });
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        responses.stream().flatMap(each -> SyncFailure.await(each).topics().stream()).forEach(topic -> {
+        responses.stream().flatMap(each -> source.await(each).topics().stream()).forEach(topic -> {
             for (ListOffsetsPartitionResponse each : topic.partitions()) {
                 TopicPartition partition = new TopicPartition(topic.name(), each.partitionIndex());
                 SyncFailure.requireSuccess(each.errorCode(), "offsets of " + partition, "Describe");

@@ -69,7 +69,7 @@ final class SourceSample {
             FetchRequestData request = new FetchRequestData().setMaxBytes(wanted)
                     .setTopics(List
                             .of(new FetchTopic().setTopic(topic.getName()).setPartitions(List.of(position))));
-            Chunk chunk = SyncFailure
+            Chunk chunk = round.source()
                     .await(round.source().broker(partition.leaderId()).send(request, SourceSample::chunk));
             bytes += chunk.bytes();
             if (chunk.hasOldFormat())

@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.text.Printable;
 import java.util.LinkedHashMap;
@@ -88,6 +89,11 @@ final class SyncFindings {
 
     boolean isComplete() {
         return isComplete;
+    }
+
+    /** Returns whether no offset was part of an open transaction. */
+    boolean isStable() {
+        return isStable;
     }
 
     /** Returns whether a promotion may rely on the round. */

@@ -1,16 +1,18 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.broker.mirror.sync.MirrorScope.Relation;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.mirror.SourceMetadata;
 import io.tidemark.common.mirror.SourceReport;
-import io.tidemark.common.mirror.SourceTopic;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -19,9 +21,15 @@ import org.apache.kafka.common.requests.MetadataResponse;
 
 /** One comparison of a source with this cluster. A part that fails does not stop the others. Blocks; used once. */
 final class SyncRound {
+    /** Why a round runs. */
+    enum Occasion {
+        TIMER, PROMOTION, CHECK
+    }
+
     private final OwnCluster here;
     private final SourceAdmin source;
     private final SyncFindings findings;
+    private final Occasion occasion;
     private final boolean isCheck;
     private final MirrorScope selection;
     private final MetadataResponseData metadata;
@@ -29,11 +37,12 @@ final class SyncRound {
     private final SourceReport.Builder report = SourceReport.newBuilder();
 
     private SyncRound(OwnCluster here, SourceAdmin source, String filter, SyncFindings findings,
-            boolean isCheck) {
+            Occasion occasion) {
         this.here = here;
         this.source = source;
         this.findings = findings;
-        this.isCheck = isCheck;
+        this.occasion = occasion;
+        isCheck = occasion == Occasion.CHECK;
         selection = new MirrorScope(source.mirror(), filter);
         metadata = source.metadata(isCheck);
         topics = selection.of(metadata, here.image());
@@ -41,15 +50,15 @@ final class SyncRound {
     }
 
     /** Does this broker's part of the synchronization, for the topics that match a filter. */
-    static SyncFindings synchronize(OwnCluster here, SourceAdmin source, String filter) {
+    static SyncFindings synchronize(OwnCluster here, SourceAdmin source, String filter, Occasion occasion) {
         SyncFindings findings = new SyncFindings();
-        findings.attempt("source", "", () -> new SyncRound(here, source, filter, findings, false).run());
+        findings.attempt("source", "", () -> new SyncRound(here, source, filter, findings, occasion).run());
         return findings;
     }
 
     /** Does the parts of all brokers without applying anything, and measures the source. Throws if it is unreachable. */
     static MirrorResponse check(OwnCluster here, SourceAdmin source) {
-        SyncRound round = new SyncRound(here, source, "", new SyncFindings(), true);
+        SyncRound round = new SyncRound(here, source, "", new SyncFindings(), Occasion.CHECK);
         round.run();
         round.checkRights();
         round.findings.attempt("source", "", round::measure);
@@ -58,7 +67,7 @@ final class SyncRound {
     }
 
     static MirrorResponse listOffsets(OwnCluster here, SourceAdmin source, String filter) {
-        SyncRound round = new SyncRound(here, source, filter, new SyncFindings(), false);
+        SyncRound round = new SyncRound(here, source, filter, new SyncFindings(), Occasion.PROMOTION);
         return MirrorResponse.newBuilder()
                 .setSource(round.report.addAllTopics(new SourceLogs(source, round.topics).describe()))
                 .build();
@@ -70,12 +79,19 @@ final class SyncRound {
         // One image for both, so that a partition that appears meanwhile is either reported or gets its offsets.
         ClusterImage image = here.image();
         topics.forEach(each -> compare(each, image));
+        if (isCheck || (isForPromotion() && here.isLowestBroker()))
+            findHangingTransactions(topics(image, EnumSet.of(Relation.MISSING, Relation.MIRRORED)));
         if (source.mirror().getGroups().isEmpty())
             return;
         if (isDenied(metadata.clusterAuthorizedOperations(), AclOperation.DESCRIBE))
             findings.block("group", "", "Groups that the mirror may not describe are invisible to it. "
                     + SyncFailure.grant("Describe", "--cluster"));
         new GroupSync(this, topics(image, EnumSet.of(Relation.MIRRORED)), image).run();
+    }
+
+    void findHangingTransactions(List<MetadataResponseTopic> among) {
+        findings.inform("transaction",
+                () -> new HangingTransactions(source, findings, here.wallMs()).find(among));
     }
 
     private void copyMetadata() {
@@ -110,8 +126,32 @@ final class SyncRound {
                 else if (!isCheck && count < topic.partitions().size())
                     findings.block("topic", topic.name(), "So far %d of its %d partitions exist here."
                             .formatted(count, topic.partitions().size()));
+                compareReplicas(topic, image);
             }
         }
+    }
+
+    private void compareReplicas(MetadataResponseTopic topic, ClusterImage image) {
+        int replicas = replicasHere(topic, image);
+        if (replicas < replicasAtSource(topic))
+            findings.note("topic", topic.name(),
+                    ("It has %d replicas at the source, and %d here. With enough brokers,"
+                            + " 'tidemark reassign' adds more.")
+                            .formatted(replicasAtSource(topic), replicas));
+    }
+
+    /** Takes the least, since a partition that is being reassigned has more. */
+    static int replicasAtSource(MetadataResponseTopic topic) {
+        return topic.partitions().stream().mapToInt(each -> each.replicaNodes().size()).min().orElse(0);
+    }
+
+    /** Returns how many replicas a topic's copy has, or will get. */
+    int replicasHere(MetadataResponseTopic topic, ClusterImage image) {
+        TopicImage copy = image.topics().topic(topic.name());
+        if (copy == null)
+            return here.replicationFactor(source.mirror(), replicasAtSource(topic));
+        return IntStream.range(0, copy.partitions().size()).mapToObj(copy.partitions()::get)
+                .mapToInt(each -> each.replicas().size() - each.addingReplicas().size()).min().orElse(0);
     }
 
     private void checkRights() {
@@ -143,7 +183,9 @@ final class SyncRound {
     private void checkSpace() {
         long needed = report.getTopicsList().stream()
                 .filter(each -> here.image().topics().topic(each.getName()) == null)
-                .mapToLong(SourceTopic::getBytes).sum() * here.replicationFactor(source.mirror());
+                .mapToLong(each -> each.getBytes()
+                        * replicasHere(metadata.topics().find(each.getName()), here.image()))
+                .sum();
         long free = here.freeBytes();
         if (needed > free)
             findings.block("disk", "",
@@ -176,6 +218,11 @@ final class SyncRound {
 
     SourceReport.Builder report() {
         return report;
+    }
+
+    /** Whether the round also looks for what would keep a promotion waiting after all clients have stopped. */
+    boolean isForPromotion() {
+        return occasion == Occasion.PROMOTION;
     }
 
     boolean isCheck() {

@@ -4,8 +4,6 @@ import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.port.Backoff;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import java.util.List;
 import java.util.OptionalLong;
@@ -19,9 +17,10 @@ import org.slf4j.LoggerFactory;
 
 /** Runs the rounds of one mirror and the requests for it, one at a time, on a thread that ends when idle. Thread-safe. */
 final class SyncWorker {
+    static final int MAX_WAITING_REQUESTS = 8;
+
     private static final int INTERVAL_MS = 5_000;
     private static final int FIRST_RETRY_MS = 500;
-    private static final int MAX_WAITING_REQUESTS = 8;
     private static final int ROUNDS_BEFORE_WARNING = 10;
     private static final Logger LOG = LoggerFactory.getLogger(SyncWorker.class);
 
@@ -38,10 +37,11 @@ final class SyncWorker {
     private List<MirrorFinding> ofCompleteRound = List.of();
     private long incompleteRounds;
 
-    SyncWorker(OwnCluster here, SourceAdmin source, FaultHandler faults) {
+    /** @param thread runs one task at a time */
+    SyncWorker(OwnCluster here, SourceAdmin source, Executor thread) {
         this.here = here;
         this.source = source;
-        thread = new BoundedPool("mirror-sync-" + source.mirror().getName(), 1, MAX_WAITING_REQUESTS, faults);
+        this.thread = thread;
         schedule(source, 0);
     }
 
@@ -62,7 +62,7 @@ final class SyncWorker {
     }
 
     private void schedule(SourceAdmin admin, long delayMs) {
-        Shard timers = here.broker().metadataShard();
+        Shard timers = here.shard();
         timers.dispatch(() -> timers.schedule(delayMs, () -> {
             try {
                 if (isActive(admin))
@@ -74,15 +74,15 @@ final class SyncWorker {
     }
 
     private void repeat(SourceAdmin admin) {
-        run(admin, "");
+        run(admin, "", SyncRound.Occasion.TIMER);
         if (isActive(admin))
             schedule(admin, incompleteRounds == 0 ? INTERVAL_MS
                     : Backoff.doubledMs(FIRST_RETRY_MS, INTERVAL_MS, incompleteRounds - 1));
     }
 
-    private Result run(SourceAdmin admin, String filter) {
+    private Result run(SourceAdmin admin, String filter, SyncRound.Occasion occasion) {
         long beganMs = here.nowMs();
-        SyncFindings findings = isActive(admin) ? SyncRound.synchronize(here, admin, filter)
+        SyncFindings findings = isActive(admin) ? SyncRound.synchronize(here, admin, filter, occasion)
                 : new SyncFindings();
         if (!isActive(admin))
             findings.fail("source", "", "The mirror is paused, has ended or has just been changed.");
@@ -109,7 +109,7 @@ final class SyncWorker {
 
     /** Queues a round, and describes that one; without an age if a promotion must not rely on it. */
     CompletableFuture<MirrorDescription> synchronize(String filter) {
-        return submit(admin -> describe(run(admin, filter)));
+        return submit(admin -> describe(run(admin, filter, SyncRound.Occasion.PROMOTION)));
     }
 
     <T> CompletableFuture<T> submit(Function<SourceAdmin, T> request) {

@@ -1,8 +1,8 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
-import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
@@ -93,9 +93,9 @@ final class TopicSync {
         ClusterImage image = round.here().image();
         if (round.isCheck() && configs.stream().anyMatch(TopicSync::isOldFormat))
             round.findings().block("topic", topic.name(), SourceSample.OLD_FORMAT);
-        List<ConfigEntry> changes = new ConfigTranslation(round.here().broker().images().settings().of(""),
+        List<ConfigEntry> changes = new ConfigTranslation(round.here().images().settings().of(""),
                 image.configs().of(ConfigResource.topic(topic.name())).values(),
-                replicas(image.topics().topic(topic.name())),
+                round.replicasHere(topic, image),
                 (key, reason) -> omissions.computeIfAbsent(new Omission(key, reason), _ -> new ArrayList<>())
                         .add(topic.name()))
                 .changes(configs);
@@ -104,6 +104,8 @@ final class TopicSync {
         SourceTopicDefinition.Builder definition = SourceTopicDefinition.newBuilder().setName(topic.name())
                 .setPartitionCount(topic.partitions().size()).addAllConfigs(changes);
         TopicImage copy = image.topics().topic(topic.name());
+        if (copy == null)
+            definition.setReplicationFactor(round.replicasHere(topic, image));
         MirroredTopicChanged state = copy == null ? null : image.mirrors().topic(copy.id());
         // A source that is upgraded gives ids to topics whose copies have none.
         if (!topic.topicId().equals(Uuid.ZERO_UUID)
@@ -117,11 +119,4 @@ final class TopicSync {
                 && String.valueOf(config.value()).matches("0\\.(8|9|10)\\b.*");
     }
 
-    private int replicas(@Nullable TopicImage topic) {
-        if (topic != null) {
-            PartitionImage first = topic.partitions().get(0);
-            return first.replicas().size() - first.addingReplicas().size();
-        }
-        return round.here().replicationFactor(round.source().mirror());
-    }
 }

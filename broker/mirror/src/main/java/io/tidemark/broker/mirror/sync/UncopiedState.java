@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.ScramKey;
@@ -27,7 +28,7 @@ record UncopiedState(SourceAdmin.Broker source, ClusterImage image, SyncFindings
         if (mirror.getCopiesAccess() && source.supports(ApiKeys.DESCRIBE_DELEGATION_TOKEN))
             findings.inform("token", this::listTokens);
         if (!mirror.getGroups().isEmpty() && source.supports(ApiKeys.LIST_CONFIG_RESOURCES))
-            findings.inform("group config", () -> listGroupConfigs(MirrorScope.matcher(mirror.getGroups())));
+            findings.inform("group config", () -> listGroupConfigs(MirrorScope.groups(mirror)));
     }
 
     /** An empty list asks for all users. So does null, but Kafka then sends no response if the right is missing. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.record.MirrorBounds;
+import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
@@ -22,24 +23,25 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A copy has the offsets 0 and 1 of epoch 1, from a leader of epoch 3. Then the source elects another leader. */
-@ParameterizedClass(name = "compacted: {0}, delete.retention.ms: {1}, changed during the lag: {2}")
-@CsvSource({"true, 1000, false", "false, 1000, true", "true, 86400000, true", "false, 86400000, true"})
+@ParameterizedClass(name = "compacted: {0}, marked as compacted: {1}")
+@CsvSource({"true, false", "false, true"})
 class CopySessionTest {
     private static final int OWN_EPOCH = Era.firstEpoch(1);
 
+    private final boolean isCompacted;
     private final OneReplica replica;
-    private final PartitionCopy copy;
+    private PartitionCopy copy;
 
-    CopySessionTest(boolean isCompacted, long deleteRetentionMs, boolean hasChanged) {
+    CopySessionTest(boolean isCompacted, boolean isMarked) {
+        this.isCompacted = isCompacted;
         replica = new OneReplica(
                 LogConfig.DEFAULT
                         .with(new LogConfig.Compaction(isCompacted, 0.5, 0, Long.MAX_VALUE,
-                                deleteRetentionMs)),
+                                1_000)),
                 2);
         replica.lead(OWN_EPOCH, new Mirroring(true, 1, MirrorBounds.getDefaultInstance()));
         copy = new PartitionCopy(replica.scheduler.clock(),
-                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false,
-                        hasChanged ? replica.scheduler.clock().wallMs() + 30_000 : 0),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, isMarked, true),
                 Objects.requireNonNull(replica.partition.mirroring()));
         CopySession first = connect(3, Map.of());
         fetch(first, 0, 1);
@@ -75,13 +77,59 @@ class CopySessionTest {
     }
 
     @Test
-    void aGapAfterALongLagMayHideATombstone() {
-        replica.passMs(61_000);
+    void aGapIsPassedAndReportedForAVerification() {
+        assertThat(progress().getGaps().getEndOffset()).isZero();
 
         fetch(connect(4, Map.of(1, new EpochEndOffset(1, 2), 3, new EpochEndOffset(3, 9))), 8, 3);
 
-        assertThat(progress().getState()).isEqualTo(CopyState.OVERTAKEN);
+        assertThat(progress().getGaps()).matches(gaps -> gaps.getEndOffset() == 9 && gaps.getObserved());
+    }
+
+    @Test
+    void aNewLeaderAssumesGapsInAllThatItHas() {
+        PartitionCopy next = replica
+                .call(() -> new PartitionCopy(replica.scheduler.clock(), copy.assignment(),
+                        Objects.requireNonNull(replica.partition.mirroring())));
+
+        assertThat(replica.call(() -> next.progress(false)).getGaps())
+                .matches(gaps -> gaps.getEndOffset() == 2 && !gaps.getObserved());
+    }
+
+    @Test
+    void aGapInATopicThatIsNotKnownAsCompactedIsFirstNotedInTheMetadata() {
+        copy = replica.call(() -> new PartitionCopy(replica.scheduler.clock(),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, false, true),
+                Objects.requireNonNull(replica.partition.mirroring())));
+        CopySession session = connect(4, Map.of(1, new EpochEndOffset(1, 2)));
+
+        fetch(session, 8, 3);
+
+        assertThat(progress().getLogEndOffset()).isEqualTo(isCompacted ? 9 : 2);
+        assertThat(copy.adjustment().filter(CopyAdjustment::getCompacted).isPresent())
+                .isEqualTo(!isCompacted);
+    }
+
+    @Test
+    void aGapAtTheEndIsFilledOnlyIfKafkaHasTwiceReturnedNothingForACompactedTopic() {
+        CopySession session = connect(4, Map.of(3, new EpochEndOffset(3, 9)));
+        fetch(session, 1, 1);
+        fetchNothing(session, true, true);
+        fetchNothing(session, false, true);
+        fetchNothing(session, true, false);
         assertThat(progress().getLogEndOffset()).isEqualTo(2);
+        replica.passMs(5_001);
+        assertThat(progress().getProblem()).contains("returns no records from offset 2");
+
+        fetchNothing(session, true, true);
+        assertThat(progress().getLogEndOffset()).isEqualTo(isCompacted ? 9 : 2);
+    }
+
+    private void fetchNothing(CopySession session, boolean hadRoom, boolean isFromKafka) {
+        replica.run(() -> {
+            session.beginFetch(true);
+            session.onFetched(session.withEndGapFilled(new SourceBatches(ByteBuffer.allocate(0), 0, 9),
+                    hadRoom, isFromKafka), false);
+        });
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.mirror.client.SourceClients;
+import io.tidemark.broker.mirror.port.ResultWaiter;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
@@ -22,7 +23,7 @@ class SourceAdminTest {
     private final ShardGroup shards = ShardGroup.start(1, faults);
     private final SourceClients clients = new SourceClients(faults);
     private final ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
-    private final SourceAdmin source = new SourceAdmin(shards.shard(0), clients,
+    private final SourceAdmin source = new SourceAdmin(shards.shard(0), clients, ResultWaiter.BLOCKING,
             MirrorChanged.newBuilder().setName("old")
                     .addBootstrapServers("127.0.0.1:" + server.getLocalPort()).build());
 

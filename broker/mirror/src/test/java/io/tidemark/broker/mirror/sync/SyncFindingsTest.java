@@ -2,6 +2,7 @@ package io.tidemark.broker.mirror.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.mirror.MirrorFinding;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;

@@ -41,8 +41,13 @@ final class CommittedView {
 
     /** Returns the newest value of each key, which compaction does not change. */
     static Map<Integer, Integer> table(PartitionLog log, long from) {
+        return table(log, from, Long.MAX_VALUE);
+    }
+
+    static Map<Integer, Integer> table(PartitionLog log, long from, long to) {
         Map<Integer, Integer> table = new TreeMap<>();
-        byMarkers(log, from).forEach(each -> table.compute(each.key(), (_, _) -> each.value()));
+        byMarkers(log, from).stream().filter(each -> each.offset() < to)
+                .forEach(each -> table.compute(each.key(), (_, _) -> each.value()));
         return table;
     }
 

@@ -1,15 +1,18 @@
 package io.tidemark.broker.sim.mirror;
 
+import io.tidemark.broker.mirror.verify.LogComparison;
 import io.tidemark.broker.sim.mirror.BatchLedger.Position;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
+import io.tidemark.common.mirror.CopyVerification;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.SimulatedCrash;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,6 +24,9 @@ import org.apache.kafka.common.message.FetchResponseData;
 final class CopyInvariants {
     /** How old the moment may be for which a lag of 0 is true. */
     private static final int RECENT_MS = 5_000;
+
+    /** So few that verifications take several passes. */
+    private static final int MAX_SUSPECTS = 3;
 
     private final MirrorWorld world;
     private final MirrorSite site;
@@ -193,18 +199,41 @@ final class CopyInvariants {
             case DIVERGED -> world.mayDiverge() && (committed.isEmpty() || !ledger.includes(
                     new Position(source.epochOfLastRecord(), source.logEndOffset()),
                     Position.of(committed.lastEntry().getValue())));
-            case OVERTAKEN -> world.seed.isCompacted() && world.nowMs() > MirrorSeed.DELETE_RETENTION_MS;
             default -> false;
         };
     }
 
-    /** Checks a copy that has caught up: no gap in it hides a value, a tombstone or a marker. */
-    void requireValuesOf(PartitionLog source) {
+    /**
+     * Returns whether a copy that has caught up has the source's values. It may differ only if the source has lost keys
+     * or let tombstones expire; then it must report gaps, and the product's comparison must find the difference.
+     */
+    boolean hasValuesOf(PartitionLog source, CopyProgress progress) {
         PartitionLog log = Objects.requireNonNull(site.leaderLog(partition));
-        long from = Math.max(log.logStartOffset(), Math.max(sourceStart, source.logStartOffset()));
-        if (!CommittedView.table(log, from).equals(CommittedView.table(source, from)))
+        long from = Math.max(log.logStartOffset(), source.logStartOffset());
+        long to = source.lastStableOffset();
+        boolean isEqual = log.lastStableOffset() >= to
+                && CommittedView.table(log, from, to).equals(CommittedView.table(source, from, to));
+        boolean mayDiffer = world.seed.losesKeys()
+                || (world.seed.isCompacted() && world.nowMs() > MirrorSeed.DELETE_RETENTION_MS);
+        if (mayDiffer ? !isEqual && progress.getGaps().getEndOffset() == 0
+                : !CommittedView.table(log, from).equals(CommittedView.table(source, from)))
             throw failure("has the values " + CommittedView.table(log, from) + ", and its source "
                     + CommittedView.table(source, from));
+        CopyVerification found = verify(log, source);
+        if ((found.getResult() == CopyVerification.Result.EQUAL) != isEqual)
+            throw failure((isEqual ? "equals" : "differs from") + " its source, but is verified as " + found);
+        world.count(isEqual ? Situation.VERIFIED_EQUAL : Situation.VERIFIED_DIFFERENT);
+        return isEqual;
+    }
+
+    private CopyVerification verify(PartitionLog log, PartitionLog source) {
+        try {
+            return new LogComparison(new SettledLog(log), new SettledLog(source), world.seed.isCompacted()
+                    ? LogComparison.Cleanup.COMPACT_AND_DELETE : LogComparison.Cleanup.DELETE, MAX_SUSPECTS)
+                    .run();
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private AssertionError failure(String what) {

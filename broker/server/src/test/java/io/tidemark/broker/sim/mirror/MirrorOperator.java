@@ -134,16 +134,16 @@ final class MirrorOperator {
                 && invariants.get(partition).isSettled(progress, log);
     }
 
-    /** Compares both sides of a settled mirror, and returns whether no partition has halted. */
+    /** Compares both sides of a settled mirror, and returns whether no partition has halted or differs. */
     boolean compare() {
         invariants.forEach(CopyInvariants::checkReplicas);
-        status.forEach((partition, progress) -> {
-            world.count(Situation.valueOf("ENDED_" + progress.getState()));
-            if (progress.getState() == CopyState.COPYING && !world.seed.losesKeys())
-                invariants.get(partition)
-                        .requireValuesOf(Objects.requireNonNull(source.leaderLog(partition)));
-        });
-        return status.values().stream().allMatch(each -> each.getState() == CopyState.COPYING);
+        boolean isPromotable = true;
+        for (CopyProgress each : status.values()) {
+            world.count(Situation.valueOf("ENDED_" + each.getState()));
+            isPromotable &= each.getState() == CopyState.COPYING && invariants.get(each.getPartition())
+                    .hasValuesOf(Objects.requireNonNull(source.leaderLog(each.getPartition())), each);
+        }
+        return isPromotable;
     }
 
     private void require(MirrorChange.Builder change) {

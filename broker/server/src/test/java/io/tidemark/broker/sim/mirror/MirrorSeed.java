@@ -19,7 +19,7 @@ record MirrorSeed(long number, int partitions, boolean isCompacted, boolean hasD
         boolean isUnclean, boolean isByName, int maxBytesPerSecond) {
     static final int BROKERS = 3;
 
-    /** The least that a copy takes into account. */
+    /** Only a long pause lets tombstones expire. */
     static final int DELETE_RETENTION_MS = 60_000;
 
     static MirrorSeed of(long number) {

@@ -21,7 +21,7 @@ final class MirrorMutations {
                     "newest.offset() - leader.log().nextOffset()"),
             of("begins at an offset inside a batch", 68, COPY + "CopySession",
                     "Math.min(sourceStart, batches.first().baseOffset())", "sourceStart"),
-            of("goes on after tombstones have expired", 48, COPY + "PartitionCopy",
+            of("passes a gap without reporting it", 48, COPY + "PartitionCopy",
                     "batches.hasGapsFrom(log.nextOffset())", "false"),
             of("stays in its source's era", 4, COPY + "PartitionCopy",
                     "Era.of(sourceEpoch) < Era.of(", "Era.of(sourceEpoch) <= Era.of("),

@@ -1,0 +1,207 @@
+package io.tidemark.broker.mirror.verify;
+
+import io.tidemark.broker.mirror.verify.ComparedLog.DeletedBelow;
+import io.tidemark.broker.mirror.verify.ComparedLog.EmptyBelow;
+import io.tidemark.broker.mirror.verify.ComparedLog.ServedBatches;
+import io.tidemark.replication.record.CompressionHeaderCheck;
+import io.tidemark.replication.record.FollowerChecks;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Iterates over the records that a {@code read_committed} consumer gets from a range of offsets, and reduces each to
+ * hashes. It holds one response, and no whole record. Owned by one thread.
+ */
+final class HashedRecords implements Closeable {
+    /** The offset after the last record. */
+    static final long END = Long.MAX_VALUE;
+
+    /** The hash of a missing key; all others are not negative. */
+    static final long NO_KEY = -1;
+
+    /** How often in a row a read may return nothing, while the leader loads records. */
+    static final int MAX_EMPTY_READS = 120;
+
+    private static final int EMPTY_READ_PAUSE_MS = 250;
+    private static final int CONTROL_KEY_BYTES = 4;
+
+    private final ComparedLog log;
+    private final long from;
+    private final long to;
+    private final MessageDigest keys = sha256();
+    private final CRC32C content = new CRC32C();
+    private final RecordBatch batch = new RecordBatch();
+    private final Queue<AbortedTransaction> aborted = new PriorityQueue<>(
+            Comparator.comparingLong(AbortedTransaction::firstOffset));
+    private final Set<Long> abortingProducers = new HashSet<>();
+    private ByteBuffer batches = ByteBuffer.allocate(0);
+    private @Nullable RecordInput input;
+    private int recordsLeft;
+
+    /** The offset after the current batch. */
+    private long position;
+    private long deletedBelow;
+    private long offset = -1;
+    private long keyHash;
+    private long contentHash;
+    private boolean isTombstone;
+
+    /** @param to no later than the last stable offset */
+    HashedRecords(ComparedLog log, long from, long to) {
+        this.log = log;
+        this.from = from;
+        this.to = to;
+        position = from;
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /** Moves to the next record, and returns whether there is one. */
+    boolean next() throws IOException {
+        while (true) {
+            if (input != null && recordsLeft > 0) {
+                readRecord(input);
+                if (offset >= from && offset < to)
+                    return true;
+            } else if (position >= to) {
+                offset = END;
+                return false;
+            } else if (batches.hasRemaining()) {
+                openBatch();
+            } else {
+                fetch();
+            }
+        }
+    }
+
+    long offset() {
+        return offset;
+    }
+
+    long keyHash() {
+        return keyHash;
+    }
+
+    boolean isTombstone() {
+        return isTombstone;
+    }
+
+    /** Returns whether the current records have the same key, timestamp, value and headers. */
+    boolean isAtEqualRecord(HashedRecords other) {
+        return keyHash == other.keyHash && contentHash == other.contentHash;
+    }
+
+    /** The offset below which records were deleted before they were read; 0 if none was. */
+    long deletedBelow() {
+        return deletedBelow;
+    }
+
+    private void fetch() throws IOException {
+        long asked = position;
+        for (int reads = 0; reads < MAX_EMPTY_READS; reads++) {
+            switch (log.read(asked)) {
+                case DeletedBelow(long start) -> {
+                    deletedBelow = start;
+                    position = Math.max(asked, start);
+                }
+                case EmptyBelow(long end) -> position = Math.max(asked, end);
+                case ServedBatches fetched -> accept(fetched);
+            }
+            if (position > asked || batches.hasRemaining())
+                return;
+            log.pause(EMPTY_READ_PAUSE_MS);
+        }
+        throw new IOException("A leader has returned no records at offset " + asked + ".");
+    }
+
+    private void accept(ServedBatches fetched) {
+        batches = fetched.bytes().slice();
+        batches.limit(FollowerChecks.wholeBatches(batches, batch));
+        while (batches.hasRemaining() && batch.wrap(batches, batches.position()).nextOffset() <= position)
+            batches.position(batches.position() + batch.sizeInBytes());
+        aborted.clear();
+        aborted.addAll(fetched.aborted());
+        abortingProducers.clear();
+    }
+
+    /** Leaves out aborted batches by the rules of Kafka's consumer. */
+    private void openBatch() throws IOException {
+        close();
+        batch.wrap(batches, batches.position());
+        batches.position(batches.position() + batch.sizeInBytes());
+        if (batch.magic() != RecordBatch.MAGIC || !batch.isIntact() || batch.nextOffset() <= position)
+            throw new IOException("The batch at offset " + position
+                    + " is damaged, or of a format from before Kafka 0.11.");
+        position = batch.nextOffset();
+        while (!aborted.isEmpty() && aborted.element().firstOffset() < position)
+            abortingProducers.add(aborted.remove().producerId());
+        boolean isAborted = batch.isTransactional() && abortingProducers.contains(batch.producerId());
+        if (batch.recordCount() <= 0 || (isAborted && !batch.isControl()))
+            return;
+        if (!CompressionHeaderCheck.isPlausible(CompressionType.forId(batch.codec()), batch.records()))
+            throw new IOException("The batch at offset " + batch.baseOffset() + " cannot be decompressed.");
+        input = new RecordInput(batch);
+        if (!batch.isControl())
+            recordsLeft = batch.recordCount();
+        else if (isAbortMarker(input))
+            abortingProducers.remove(batch.producerId());
+    }
+
+    private static boolean isAbortMarker(RecordInput marker) throws IOException {
+        marker.next(Integer.MAX_VALUE);
+        ByteBuffer key = marker.firstBytes(marker.number(), CONTROL_KEY_BYTES);
+        return key != null && ControlRecordType.parse(key) == ControlRecordType.ABORT;
+    }
+
+    private void readRecord(RecordInput record) throws IOException {
+        recordsLeft--;
+        record.next(Integer.MAX_VALUE);
+        offset = batch.baseOffset() + record.offsetDelta();
+        long keyBytes = record.number();
+        hash(record, keyBytes, keys::update);
+        keyHash = keyBytes < 0 ? NO_KEY : ByteBuffer.wrap(keys.digest()).getLong() >>> 1;
+        long valueBytes = record.number();
+        isTombstone = valueBytes < 0;
+        content.reset();
+        hash(record, record.remaining(), content::update);
+        contentHash = ((valueBytes << Integer.SIZE) | content.getValue())
+                ^ Long.reverse(record.timestampMs());
+    }
+
+    private static void hash(RecordInput record, long bytes, Consumer<ByteBuffer> hash) throws IOException {
+        for (long left = bytes; left > 0;) {
+            ByteBuffer piece = record.piece(left);
+            left -= piece.remaining();
+            hash.accept(piece);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (input != null)
+            input.close();
+        input = null;
+    }
+}

@@ -1,0 +1,147 @@
+package io.tidemark.broker.mirror.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.mirror.MirrorChange;
+import io.tidemark.common.mirror.MirrorCreation;
+import io.tidemark.common.mirror.MirrorFinding;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The source has the topics "own" and "shared", and the group "app" is at offset 10 in both. */
+class SyncRoundTest {
+    private final SyncWorld world = new SyncWorld(0);
+    private final ModelSource source = world.source;
+
+    @BeforeEach
+    void copy() {
+        for (String topic : List.of("own", "shared")) {
+            source.create(topic);
+            source.commit("app", topic, 10);
+        }
+        assertThat(world.synchronize()).isEmpty();
+    }
+
+    private List<String> blocking() {
+        return world.synchronize().stream().filter(each -> each.getBlocking() && !each.getPending())
+                .map(each -> each.getKind() + " " + each.getName() + ": " + each.getMessage()).toList();
+    }
+
+    @Test
+    void aPromotedTopicStaysDeletedAndItsNameIsFreeOfTheSourcesAcls() {
+        world.promote("own");
+        world.delete("own");
+        source.denied.add("own");
+        assertThat(world.synchronize()).isEmpty();
+        assertThat(world.image.topics().topic("own")).isNull();
+
+        world.createHere("own");
+        assertThat(world.synchronize()).isEmpty();
+        assertThat(world.denied()).isEmpty();
+    }
+
+    @Test
+    void aGroupThatHasMovedKeepsItsOffsetsAlsoUnderAnotherCoordinator() {
+        for (long offset : List.of(900L, 3L)) {
+            world.commit("app", "shared", offset);
+            world.reloadCoordinator();
+            assertThat(world.synchronize()).singleElement()
+                    .matches(each -> !each.getBlocking() && each.getMessage().contains("--exclude-groups"));
+            assertThat(world.offset("app", "shared")).isEqualTo(offset);
+        }
+    }
+
+    @Test
+    void aGroupThatCommitsOnBothSidesBlocksUntilTheSourceHasGotAsFar() {
+        world.commit("app", "shared", 900);
+        source.commit("app", "shared", 20);
+        assertThat(blocking()).singleElement().asString().contains("also committed a lower one");
+        assertThat(world.offset("app", "shared")).isEqualTo(900);
+
+        for (long offset : List.of(901L, 5L)) {
+            source.commit("app", "shared", offset);
+            assertThat(world.synchronize()).isEmpty();
+            assertThat(world.offset("app", "shared")).isEqualTo(offset);
+        }
+    }
+
+    @Test
+    void aCommitFromBeforeAReversalIsReplaced() {
+        world.promote("own");
+        world.runFor(100);
+        world.commit("app", "own", 900);
+        world.change(MirrorChange.newBuilder()
+                .setCreate(MirrorCreation.newBuilder().setDefinition(world.worker.mirror())
+                        .addReversedTopics(MirroredTopicChanged.newBuilder()
+                                .setTopicId(UuidValues.of(world.topic("own").id())))));
+        assertThat(world.synchronize()).isEmpty();
+        assertThat(world.offset("app", "own")).isEqualTo(10);
+    }
+
+    @Test
+    void anOffsetBeyondTheSourcesEndBlocksAndOneBeyondTheCopysWaits() {
+        world.copiedEnd = 500;
+        source.create("late");
+        source.commit("app", "late", 1_000);
+        assertThat(blocking()).isEmpty();
+        assertThat(world.offset("app", "late")).isEqualTo(500);
+        source.commit("app", "late", 1_001);
+        assertThat(blocking()).singleElement().asString().contains("1001 is beyond the end of late-0");
+    }
+
+    @Test
+    void aTransactionThatItsCoordinatorLacksBlocksAPromotionAndACheck() {
+        source.topic("own").openAt = 4;
+        source.topic("shared").openAt = 5;
+        source.inTransaction.add("shared");
+        assertThat(blocking()).singleElement().asString()
+                .contains("abort --topic own --partition 0 --start-offset 4");
+        assertThat(SyncRound.check(world.here, world.admin(world.worker.mirror())).getFindingsList())
+                .filteredOn(MirrorFinding::getBlocking).extracting(MirrorFinding::getName)
+                .containsExactly("own");
+    }
+
+    @Test
+    void aTransactionThatEndsDuringTheSearchDoesNotHang() {
+        source.topic("own").openAt = 4;
+        source.beforeAnswer = request -> {
+            if (request instanceof ListTransactionsRequestData)
+                source.topic("own").openAt = 9;
+        };
+        assertThat(blocking()).isEmpty();
+    }
+
+    @Test
+    void withoutTheRightToSeeTransactionsTheirAgeDecides() {
+        source.hidesTransactions = true;
+        source.topic("own").openAt = 4;
+        source.lastTimestampMs = world.here.wallMs();
+        assertThat(blocking()).isEmpty();
+        source.lastTimestampMs -= TimeUnit.MINUTES.toMillis(15);
+        assertThat(blocking()).singleElement().asString().contains("15 minutes");
+    }
+
+    @Test
+    void offsetsInAHangingTransactionBlock() {
+        source.hasUnstableOffsets = true;
+        source.create(Topic.GROUP_METADATA_TOPIC_NAME).openAt = 4;
+        assertThat(blocking()).singleElement().asString().contains("--topic __consumer_offsets");
+    }
+
+    @Test
+    void aCopyKeepsAsManyReplicasAsFitAndFewerAreReported() {
+        source.create("fits").replicas = SyncWorld.BROKERS;
+        source.create("wide").replicas = SyncWorld.BROKERS + 1;
+        source.topic("own").replicas = 2;
+        assertThat(world.synchronize()).noneMatch(MirrorFinding::getBlocking)
+                .extracting(MirrorFinding::getName).containsExactly("own", "wide");
+        for (String topic : List.of("fits", "wide"))
+            assertThat(world.topic(topic).partitions().get(0).replicas().size()).isEqualTo(SyncWorld.BROKERS);
+    }
+}

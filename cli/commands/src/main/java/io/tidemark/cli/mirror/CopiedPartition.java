@@ -26,6 +26,10 @@ record CopiedPartition(TopicPartition id, MirroredTopicChanged topic, Optional<C
         return progress.filter(MirrorFindings::isHalted).isPresent();
     }
 
+    boolean isBeingVerified() {
+        return progress.filter(each -> each.getVerification().getRunning()).isPresent();
+    }
+
     String problem() {
         return progress.map(CopyProgress::getProblem)
                 .orElse("No leader here reports it; see 'tidemark cluster status'.");

@@ -2,7 +2,6 @@ package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.common.metadata.record.MirrorChanged;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -23,8 +22,7 @@ final class CreateMirrorCommand extends MirrorChangeCommand {
         SourceCheck check = mirrors.check(definition);
         check.print(out());
         if (!dryRun)
-            mirrors.create(definition.toBuilder().setSourceClusterId(check.sourceClusterId()).build(),
-                    List.of());
+            mirrors.create(definition.toBuilder().setSourceClusterId(check.sourceClusterId()).build());
         conclude("created");
         return 0;
     }

@@ -27,6 +27,11 @@ final class DefinitionOptions {
         given.put(MirrorChanged.GROUPS_FIELD_NUMBER, pattern);
     }
 
+    @Option(names = "--exclude-groups", paramLabel = "PATTERN", converter = NamePattern.class, description = "The groups to leave out, such as those that have moved.")
+    void excludedGroups(String pattern) {
+        given.put(MirrorChanged.EXCLUDED_GROUPS_FIELD_NUMBER, pattern);
+    }
+
     @Option(names = "--follow-deletes", paramLabel = "PATTERN", converter = NamePattern.class, description = "The topics whose first records are deleted here when the source deletes them (at first: .*-repartition).")
     void followDeletes(String pattern) {
         given.put(MirrorChanged.FOLLOW_DELETES_FIELD_NUMBER, pattern);
@@ -43,7 +48,7 @@ final class DefinitionOptions {
     }
 
     @Option(names = {"--replicas",
-        "--replication-factor"}, paramLabel = "N", description = "The replication factor of new topics; 0 for this cluster's default.")
+        "--replication-factor"}, paramLabel = "N", description = "The replication factor of new topics; 0 for the source's, but at least this cluster's default.")
     void replicas(int count) {
         given.put(MirrorChanged.REPLICATION_FACTOR_FIELD_NUMBER, count);
     }

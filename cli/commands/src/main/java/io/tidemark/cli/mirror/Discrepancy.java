@@ -29,6 +29,16 @@ public record Discrepancy(String kind, String name, String message, boolean bloc
         return kind.equals("active group");
     }
 
+    /** Whether it says that records differ or may, or that a transaction hangs. No flag of a promotion accepts that. */
+    boolean isOfRecords() {
+        return kind.equals("copy") || kind.equals("transaction");
+    }
+
+    /** Whether it says that a promotion waits for a verification. */
+    boolean awaitsVerification() {
+        return kind.equals("copy") && pending;
+    }
+
     public String text() {
         return kind + (name.isEmpty() ? "" : " '" + name + "'") + ": " + message;
     }

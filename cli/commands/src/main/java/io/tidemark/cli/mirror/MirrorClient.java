@@ -60,6 +60,11 @@ public record MirrorClient(MirrorTransport transport) {
         return named(name, askAll(request(name).setSynchronize(filter(topics))));
     }
 
+    /** Starts to compare the copies that have caught up with the source. */
+    MirrorView verify(String name, String topics) throws CommandException {
+        return named(name, askAll(request(name).setVerify(filter(topics))));
+    }
+
     SourceCheck check(MirrorChanged definition) throws CommandException {
         return SourceCheck.of(askAny(request(definition.getName()).setCheck(definition)),
                 definition.getMaxBytesPerSecond());
@@ -69,9 +74,17 @@ public record MirrorClient(MirrorTransport transport) {
         return SourceEnds.of(askAny(request(name).setListSourceOffsets(filter(topics))).getSource());
     }
 
-    void create(MirrorChanged definition, List<MirroredTopicChanged> reversed) throws CommandException {
+    void create(MirrorChanged definition) throws CommandException {
+        change(definition.getName(),
+                MirrorChange.newBuilder().setCreate(MirrorCreation.newBuilder().setDefinition(definition)));
+    }
+
+    /** @param replaces whether the mirror is running already */
+    void reverse(MirrorChanged definition, List<MirroredTopicChanged> topics, boolean replaces)
+            throws CommandException {
         change(definition.getName(), MirrorChange.newBuilder().setCreate(
-                MirrorCreation.newBuilder().setDefinition(definition).addAllReversedTopics(reversed)));
+                MirrorCreation.newBuilder().setDefinition(definition).addAllReversedTopics(topics)
+                        .setReplaces(replaces)));
     }
 
     void alter(MirrorChanged definition, Collection<Integer> fields) throws CommandException {

@@ -16,25 +16,32 @@ import java.util.OptionalLong;
 public record MirrorReport(String name, String state, boolean healthy, Optional<Long> lagRecords,
         Optional<Long> lagMs,
         OptionalLong synchronizedAgoMs, DefinitionLine definition, List<String> promotedTopics,
+        List<String> deletedPromotedTopics,
         List<CopyLine> partitions,
         List<Discrepancy> findings, List<String> unanswered) {
     public record DefinitionLine(String from, String sourceClusterId, String topics, String excludeTopics,
-            String groups,
+            String groups, String excludeGroups,
             String followDeletes, boolean copyAccess, long throttle, int replicas) {
         static DefinitionLine of(MirrorChanged mirror) {
             return new DefinitionLine(String.join(",", mirror.getBootstrapServersList()),
                     mirror.getSourceClusterId(), mirror.getTopics(),
-                    mirror.getExcludedTopics(), mirror.getGroups(), mirror.getFollowDeletes(),
+                    mirror.getExcludedTopics(), mirror.getGroups(), mirror.getExcludedGroups(),
+                    mirror.getFollowDeletes(),
                     mirror.getCopiesAccess(),
                     mirror.getMaxBytesPerSecond(), mirror.getReplicationFactor());
         }
 
         public String text() {
             return ConsoleText.sanitize(
-                    "Copies from %s: topics '%s'%s, groups '%s', deletes in '%s'%s%s".formatted(from, topics,
-                            excludeTopics.isEmpty() ? "" : " except '" + excludeTopics + "'", groups,
+                    "Copies from %s: topics '%s'%s, groups '%s'%s, deletes in '%s'%s%s".formatted(from,
+                            topics,
+                            except(excludeTopics), groups, except(excludeGroups),
                             followDeletes, copyAccess ? ", ACLs and quotas" : "",
                             throttle == 0 ? "" : "; at most " + DataSize.format(throttle) + "/s"));
+        }
+
+        private static String except(String pattern) {
+            return pattern.isEmpty() ? "" : " except '" + pattern + "'";
         }
     }
 
@@ -62,6 +69,7 @@ public record MirrorReport(String name, String state, boolean healthy, Optional<
                         .filter(_ -> hasAllTopics && !copies.isEmpty()),
                 view.synchronizedAgoMs(), DefinitionLine.of(view.definition()),
                 view.promotedTopics().stream().map(MirroredTopicDescription::getName).toList(),
+                view.movedTopics(),
                 copies.stream().map(CopyLine::of).toList(), view.findings(), view.unanswered());
     }
 
@@ -97,6 +105,8 @@ public record MirrorReport(String name, String state, boolean healthy, Optional<
                 OptionalNumbers.number(each.lagRecords()), OptionalNumbers.seconds(each.lagMs()),
                 each.problem()));
         promotedTopics.forEach(each -> table.row(each, null, "promoted", null, null, null, null));
+        deletedPromotedTopics
+                .forEach(each -> table.row(each, null, "promoted, then deleted", null, null, null, null));
         table.print(out, "  ");
         if (!partitions.isEmpty())
             out.println("Last complete copy of configs, offsets and access: "

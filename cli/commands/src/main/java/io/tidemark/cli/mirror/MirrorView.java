@@ -49,6 +49,12 @@ public record MirrorView(List<MirrorDescription> parts, List<String> unanswered)
         return topics().stream().filter(each -> each.getState().getPromoted()).toList();
     }
 
+    /** The promoted topics that were deleted here, and are not copied again. */
+    List<String> movedTopics() {
+        return parts.stream().flatMap(each -> each.getMovedTopicsList().stream()).distinct().sorted()
+                .toList();
+    }
+
     Set<String> readOnlyNames() {
         return readOnlyTopics().stream().map(MirroredTopicDescription::getName).collect(Collectors.toSet());
     }
@@ -62,6 +68,14 @@ public record MirrorView(List<MirrorDescription> parts, List<String> unanswered)
                     "No read-only topic matches '%s'; 'tidemark mirror status %s' lists them"
                             .formatted(pattern, name()));
         return requireAllVisible();
+    }
+
+    MirrorView requireNotPaused() throws CommandException {
+        if (definition().getPaused())
+            throw new CommandException(
+                    "Mirror '%1$s' is paused; 'tidemark mirror resume %1$s' lets it catch up"
+                            .formatted(name()));
+        return this;
     }
 
     MirrorView requireAllVisible() throws CommandException {

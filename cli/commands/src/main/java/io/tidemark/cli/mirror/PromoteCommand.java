@@ -38,7 +38,7 @@ final class PromoteCommand extends MirrorChangeCommand {
     @Option(names = "--quiet-period", paramLabel = "TIME", converter = Durations.class, description = "Writers count as stopped after this time without a write (default: 1s).")
     private Duration quiet = Duration.ofSeconds(1);
 
-    @Option(names = "--accept-findings", description = "Promote in spite of blocking findings. Lag is never accepted.")
+    @Option(names = "--accept-findings", description = "Promote in spite of blocking findings. Lag and copies that differ are never accepted.")
     private boolean acceptsFindings;
 
     @Option(names = "--accept-members", description = "Do not wait until the groups have no members at the source. Stopped Kafka Streams and static members stay until their sessions expire.")
@@ -49,20 +49,15 @@ final class PromoteCommand extends MirrorChangeCommand {
 
     @Override
     int run(MirrorClient mirrors) throws CommandException {
-        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet,
+        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet, limit,
                 finding -> acceptsFindings || (acceptsMembers && finding.isOfMembers()));
-        List<PromotionObstacle> obstacles = wait.survey();
-        obstacles.stream().filter(each -> dryRun || each.isLasting())
-                .sorted(Comparator.comparing(each -> !each.isLasting()))
-                .limit(MAX_SHOWN_OBSTACLES)
-                .forEach(each -> note((each.isLasting() ? "Blocked: " : "Would wait: ") + each.text()));
-        warnOfDeletedRecords(wait);
+        List<PromotionObstacle> obstacles = survey(wait);
         if (dryRun) {
             print(wait);
             return obstacles.stream().anyMatch(PromotionObstacle::isLasting) ? 1 : 0;
         }
         try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
-            wait.await(limit, reason -> progress.update("Waiting: " + reason));
+            wait.await(reason -> progress.update("Waiting: " + reason));
         }
         mirrors.promote(wait.view(), topics.pattern());
         try {
@@ -76,12 +71,25 @@ final class PromoteCommand extends MirrorChangeCommand {
         return 0;
     }
 
+    private List<PromotionObstacle> survey(PromotionWait wait) throws CommandException {
+        List<PromotionObstacle> obstacles;
+        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
+            obstacles = wait.survey(dryRun, reason -> progress.update("Verifying: " + reason));
+        }
+        obstacles.stream().filter(each -> dryRun || each.isLasting())
+                .sorted(Comparator.comparing(each -> !each.isLasting()))
+                .limit(MAX_SHOWN_OBSTACLES)
+                .forEach(each -> note((each.isLasting() ? "Blocked: " : "Would wait: ") + each.text()));
+        if (dryRun)
+            wait.view().findings().stream().filter(each -> !each.blocking())
+                    .forEach(each -> each.print(err()));
+        warnOfDeletedRecords(wait);
+        return obstacles;
+    }
+
     private MirrorView confirm(MirrorClient mirrors) throws CommandException {
-        MirrorView view = mirrors.describe(name, topics.pattern()).requirePromotable(topics.pattern());
-        if (view.definition().getPaused())
-            throw new CommandException(
-                    "Mirror '%1$s' is paused; 'tidemark mirror resume %1$s' lets it catch up"
-                            .formatted(name));
+        MirrorView view = mirrors.describe(name, topics.pattern()).requirePromotable(topics.pattern())
+                .requireNotPaused();
         if (!dryRun && !isSure)
             throw new CommandException(
                     "Nothing was promoted: %s would become writable, and no longer be copied; add --yes to confirm"
@@ -103,7 +111,7 @@ final class PromoteCommand extends MirrorChangeCommand {
         if (!missing.isEmpty())
             note("WARNING: retention has deleted more here than at the source in "
                     + ConsoleText.count(missing.size(), "partition")
-                    + "; if you need those records, delete their topics here before the promotion, to copy them again");
+                    + "; if you need those records, run 'tidemark mirror recopy' before the promotion");
     }
 
     private void print(PromotionWait wait) {

@@ -32,9 +32,15 @@ record PromotionObstacle(String text, boolean isLasting) {
 
     private static @Nullable PromotionObstacle inLog(CopiedPartition copy, @Nullable SourceEnd source) {
         if (!copy.isCopying())
-            return new PromotionObstacle(copy.text(), copy.isHalted());
+            return new PromotionObstacle(copy.text(), copy.isHalted() || !copy.problem().isEmpty());
+        PromotionObstacle difference = inEnds(copy, source);
+        return difference == null || difference.isLasting || copy.problem().isEmpty() ? difference
+                : lasting(difference.text + ": " + copy.problem());
+    }
+
+    private static @Nullable PromotionObstacle inEnds(CopiedPartition copy, @Nullable SourceEnd source) {
         if (source == null || source.highWatermark() < 0)
-            return passing("the source has not reported the end of " + copy.id());
+            return lasting("the source has not reported the end of " + copy.id());
         UuidValue copiedId = copy.topic().getSourceTopicId();
         if (!copiedId.equals(UuidValue.getDefaultInstance()) && !copiedId.equals(source.topicId()))
             return lasting("the source has recreated the topic of " + copy.id());
@@ -42,8 +48,9 @@ record PromotionObstacle(String text, boolean isLasting) {
             return passing("a transaction is open in " + copy.id() + " at the source");
         CopyProgress here = copy.progress().orElseThrow();
         if (here.getLogEndOffset() != source.highWatermark())
-            return passing("%s ends at %d here, and at %d at the source".formatted(copy.id(),
-                    here.getLogEndOffset(), source.highWatermark()));
+            return new PromotionObstacle("%s ends at %d here, and at %d at the source".formatted(copy.id(),
+                    here.getLogEndOffset(), source.highWatermark()),
+                    here.getLogEndOffset() > source.highWatermark());
         return here.getHighWatermark() == here.getLogEndOffset() ? null
                 : passing(copy.id() + " is not yet replicated here");
     }
@@ -54,7 +61,8 @@ record PromotionObstacle(String text, boolean isLasting) {
         List<PromotionObstacle> obstacles = new ArrayList<>();
         view.unanswered().forEach(each -> obstacles.add(lasting(each)));
         boolean isComplete = view.synchronizedAgoMs().orElse(Long.MAX_VALUE) <= requestedAgoMs;
-        view.findings().stream().filter(each -> each.blocking() && !(isComplete && isAccepted.test(each)))
+        view.findings().stream().filter(
+                each -> each.blocking() && !(isComplete && !each.isOfRecords() && isAccepted.test(each)))
                 .forEach(each -> obstacles.add(new PromotionObstacle(each.text(), each.needsOperator())));
         if (!isComplete && obstacles.isEmpty())
             obstacles.add(lasting("not all brokers have copied the latest configs and offsets"));

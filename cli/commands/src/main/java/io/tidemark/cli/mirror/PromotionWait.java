@@ -16,10 +16,14 @@ import org.apache.kafka.common.TopicPartition;
 final class PromotionWait {
     private static final long POLL_MS = 250;
 
+    /** How long a dry run waits for copies to catch up, so that they can be verified. */
+    private static final long CATCH_UP_MS = 10_000;
+
     private final MirrorClient mirrors;
     private final MirrorTransport transport;
     private final String topics;
     private final Duration quiet;
+    private final long deadlineMs;
     private final Predicate<Discrepancy> isAccepted;
 
     private MirrorView view;
@@ -28,13 +32,14 @@ final class PromotionWait {
     private List<TopicPartition> lastWritten = List.of();
 
     /** @param topics the pattern that has selected the topics of the view */
-    PromotionWait(MirrorClient mirrors, MirrorView view, String topics, Duration quiet,
+    PromotionWait(MirrorClient mirrors, MirrorView view, String topics, Duration quiet, Duration limit,
             Predicate<Discrepancy> isAccepted) {
         this.mirrors = mirrors;
         this.transport = mirrors.transport();
         this.view = view;
         this.topics = topics;
         this.quiet = quiet;
+        deadlineMs = transport.monotonicMs() + limit.toMillis();
         this.isAccepted = isAccepted;
         unchangedSinceMs = transport.monotonicMs();
     }
@@ -49,19 +54,54 @@ final class PromotionWait {
         return source;
     }
 
-    /** Returns all present obstacles. It comes first, so that an operator can remove them before stopping the writers. */
-    List<PromotionObstacle> survey() throws CommandException {
-        List<PromotionObstacle> obstacles = new ArrayList<>(synchronize());
+    /**
+     * Returns all present obstacles, after the verifications that it has started. It comes first, so that an operator
+     * can remove them before stopping the writers.
+     *
+     * @param isDryRun whether a copy that remains unverified is a lasting obstacle
+     */
+    List<PromotionObstacle> survey(boolean isDryRun, Consumer<String> waitingFor) throws CommandException {
+        long catchUpEndMs = transport.monotonicMs() + (isDryRun ? CATCH_UP_MS : 0);
+        List<PromotionObstacle> found = synchronize();
+        for (boolean isFirst = true; transport.monotonicMs() < deadlineMs; isFirst = false) {
+            // An earlier result is renewed once; a copy that differs is compared again and again while clients write.
+            boolean isWaiting = isVerifying() ? isFirst || isUnverified()
+                    : isUnverified() && transport.monotonicMs() < catchUpEndMs;
+            if (!isWaiting)
+                break;
+            awaitVerifications(waitingFor);
+            found = synchronize();
+        }
+        List<PromotionObstacle> obstacles = new ArrayList<>(found);
+        if (isDryRun && isUnverified())
+            obstacles.add(PromotionObstacle.lasting(
+                    "not all compacted copies are verified; repeat the dry run when they have no lag, or with a longer --wait"));
         readSource();
         obstacles.addAll(PromotionObstacle.inLogs(view, source));
         return obstacles;
     }
 
+    private boolean isVerifying() {
+        return view.partitions().stream().anyMatch(CopiedPartition::isBeingVerified);
+    }
+
+    private boolean isUnverified() {
+        return view.findings().stream().anyMatch(Discrepancy::awaitsVerification);
+    }
+
+    private void awaitVerifications(Consumer<String> waitingFor) throws CommandException {
+        do {
+            waitingFor.accept("compacted copies are compared with the source");
+            transport.pause(POLL_MS);
+            view = mirrors.describe(view.name(), topics);
+        } while (isVerifying() && transport.monotonicMs() < deadlineMs);
+    }
+
     /** Returns as soon as there is no obstacle, and reports them until then. */
-    void await(Duration limit, Consumer<String> waitingFor) throws CommandException {
-        long deadlineMs = transport.monotonicMs() + quiet.toMillis() + limit.toMillis();
+    void await(Consumer<String> waitingFor) throws CommandException {
+        long endMs = Math.max(deadlineMs, transport.monotonicMs()) + quiet.toMillis();
         for (List<PromotionObstacle> obstacles = poll(); !obstacles.isEmpty(); obstacles = poll()) {
-            if (transport.monotonicMs() >= deadlineMs)
+            if (transport.monotonicMs() >= endMs)
                 throw new CommandException("Nothing was promoted within the time of --wait: "
                         + PromotionObstacle.summary(obstacles));
             waitingFor.accept(PromotionObstacle.summary(obstacles));

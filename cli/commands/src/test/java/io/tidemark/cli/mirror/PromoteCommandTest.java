@@ -21,6 +21,9 @@ class PromoteCommandTest {
     private static final MirrorFinding FINDING = MirrorFinding.newBuilder().setKind("acl")
             .setMessage("Not copied.").setBlocking(true).build();
 
+    private static final MirrorFinding UNVERIFIED = FINDING.toBuilder().setKind("copy").setPending(true)
+            .build();
+
     private final ScriptedBrokers brokers = new ScriptedBrokers();
     private final StringWriter output = new StringWriter();
 
@@ -60,6 +63,9 @@ class PromoteCommandTest {
                 obstacle("has recreated", each -> each.source.getIdBuilder().setLow(8)),
                 obstacle("has not reported", each -> each.source.setName("another")),
                 obstacle("orders-1 is unknown", each -> each.isSecondDown = true),
+                obstacle("copy: Not copied",
+                        each -> each.second.addFindings(FINDING.toBuilder().setKind("copy"))),
+                obstacle("copy: Not copied", each -> each.second.addFindings(UNVERIFIED)),
                 obstacle("not all brokers", each -> each.second.setSynchronizedAgoMs(300)),
                 obstacle("not all brokers", each -> each.second.clearSynchronizedAgoMs()));
     }
@@ -75,6 +81,44 @@ class PromoteCommandTest {
         assertThatThrownBy(() -> promote("--yes --accept-findings"))
                 .hasMessageContainingAll("Nothing was promoted", reason);
         assertThat(brokers.promotions).isEmpty();
+    }
+
+    static Stream<Arguments> lastingObstacles() {
+        return Stream.of(
+                obstacle("transaction: ",
+                        each -> each.first.addFindings(FINDING.toBuilder().setKind("transaction"))),
+                obstacle("not all compacted copies", each -> each.first.addFindings(UNVERIFIED)),
+                obstacle("Refused",
+                        each -> each.first.getPartitionsBuilder(0).setState(CopyState.CONNECTING)
+                                .setProblem("Refused.")),
+                obstacle("Disk full",
+                        each -> each.first.getPartitionsBuilder(0).setLogEndOffset(9)
+                                .setProblem("Disk full.")),
+                obstacle("ends at 11 here", each -> each.first.getPartitionsBuilder(0).setLogEndOffset(11)),
+                obstacle("has not reported", each -> each.source.setName("another")),
+                obstacle("No leader", each -> each.first.clearPartitions()));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("lastingObstacles")
+    void aDryRunFailsForWhatStoppingTheClientsDoesNotEnd(String reason, Consumer<ScriptedBrokers> cause)
+            throws Exception {
+        cause.accept(brokers);
+        assertThat(promote("--dry-run --accept-findings")).isOne();
+        assertThat(output.toString()).containsPattern("Blocked: .*" + reason);
+    }
+
+    @Test
+    void aDryRunWaitsForTheVerificationAndShowsNotices() throws Exception {
+        brokers.first.addFindings(UNVERIFIED).getPartitionsBuilder(0).getVerificationBuilder()
+                .setRunning(true);
+        brokers.second.addFindings(FINDING.toBuilder().setBlocking(false));
+        brokers.beforeRequest = _ -> {
+            if (brokers.monotonicMs() > 15_000)
+                brokers.first.clearFindings().getPartitionsBuilder(0).clearVerification();
+        };
+        assertThat(promote("--dry-run")).isZero();
+        assertThat(output.toString()).containsPattern("notice +acl: Not copied");
     }
 
     @Test

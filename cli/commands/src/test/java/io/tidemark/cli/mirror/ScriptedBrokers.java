@@ -9,6 +9,7 @@ import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirrorPromotion;
+import io.tidemark.common.mirror.MirrorRecopy;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.mirror.MirroredTopicDescription;
@@ -37,6 +38,7 @@ final class ScriptedBrokers implements MirrorTransport {
     final MirrorDescription.Builder first = description(0);
     final MirrorDescription.Builder second = description(1);
     final List<MirrorPromotion> promotions = new ArrayList<>();
+    final List<MirrorRecopy> recopies = new ArrayList<>();
     Consumer<MirrorRequest> beforeRequest = _ -> {};
     boolean isSecondDown;
     long nextEpochAtMs;
@@ -68,6 +70,8 @@ final class ScriptedBrokers implements MirrorTransport {
     public Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request,
             Duration timeout) {
         beforeRequest.accept(request.getMirror());
+        if (request.getMirror().getChange().hasRecopy())
+            recopies.add(request.getMirror().getChange().getRecopy());
         if (request.getMirror().getChange().hasPromote()) {
             promotions.add(request.getMirror().getChange().getPromote());
             List.of(first, second).forEach(

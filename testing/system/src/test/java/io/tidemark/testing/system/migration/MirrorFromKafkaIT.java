@@ -126,6 +126,7 @@ class MirrorFromKafkaIT {
         ours.assertHas("clicks", "3:late");
         ours.assertHas("invoices", "0:a", "1:b", "2:c");
         ours.assertHas("sessions", "0:x", "1:y", "2:z");
+        assertThat(page.run(Section.VERIFY)).contains("3 of 3 partitions equal");
     }
 
     /** A group that already reads another topic here cannot get its offsets. */

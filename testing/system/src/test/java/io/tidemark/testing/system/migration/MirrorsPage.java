@@ -22,7 +22,7 @@ final class MirrorsPage {
 
     /** The page's blocks of commands, in their order. */
     enum Section {
-        CREATE, WATCH, PROMOTE, DISCARD, KEEP_OR_COPY_ANEW, STANDBY, FAILOVER, REVERSE, DISCARD_TAIL,
+        CREATE, WATCH, PROMOTE, VERIFY, DISCARD, KEEP_OR_COPY_ANEW, STANDBY, FAILOVER, REVERSE, DISCARD_TAIL,
         FAIL_BACK, RETURN_GROUP, RETURN_RECORDS
     }
 

@@ -222,6 +222,7 @@ final class LogProducers {
         for (int i = Math.max(0, segments.floor(offset)); i < segments.count(); i++)
             aborted.rebuild(segments.get(i));
         restore(offsets.logEndOffset());
+        states.endTransactionsBelow(offsets.cleanedUpTo());
         onHighWatermark();
         takeSnapshot(offsets.logEndOffset());
     }

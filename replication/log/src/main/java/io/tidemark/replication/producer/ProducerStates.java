@@ -230,14 +230,15 @@ public final class ProducerStates {
 
     /**
      * Ends the transactions that began below an offset below which all have ended: compaction may have deleted their
-     * markers.
+     * markers. A producer with a batch from that offset on is in a later transaction, and so stays in one.
      */
     public void endTransactionsBelow(long offset) {
         if (states == null || openTransactionCount() == 0)
             return;
         states.scan(state -> {
             long firstOffset = state.transactionFirstOffset();
-            if (firstOffset == ProducerState.NO_OFFSET || firstOffset >= offset)
+            if (firstOffset == ProducerState.NO_OFFSET || firstOffset >= offset
+                    || state.lastOffset() >= offset)
                 return;
             transactions().complete(state.producerId(), firstOffset, offset - 1, false);
             state.set(state.coordinatorEpoch(), state.lastTimestampMs(), ProducerState.NO_OFFSET);

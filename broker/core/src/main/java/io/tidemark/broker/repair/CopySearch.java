@@ -38,7 +38,6 @@ final class CopySearch {
     private final Shard shard;
     private final Peers peers;
     private final RepairRequest request;
-    private final CopySources sources;
     private final Iterator<Integer> remaining;
     private final Consumer<RepairResponse> callback;
 
@@ -50,7 +49,6 @@ final class CopySearch {
         this.shard = shard;
         this.peers = peers;
         this.request = request;
-        this.sources = sources;
         this.callback = callback;
         remaining = sources.live().iterator();
         mayHaveCopy = !sources.isComplete();
@@ -63,12 +61,13 @@ final class CopySearch {
             return;
         }
         int broker = remaining.next();
-        peers.send(broker, VERSION, fetch(), TIMEOUT_MS, response -> onResponse(broker, response));
+        peers.send(broker, VERSION, fetch(request.firstOffset()), TIMEOUT_MS,
+                response -> onResponse(broker, response));
     }
 
-    private FetchRequestData fetch() {
+    private FetchRequestData fetch(long offset) {
         FetchPartition partition = new FetchPartition().setPartition(request.partition().partition())
-                .setFetchOffset(request.firstOffset())
+                .setFetchOffset(offset)
                 .setPartitionMaxBytes(request.maxBytes());
         return new FetchRequestData()
                 .setReplicaState(new ReplicaState().setReplicaId(FetchRequest.DEBUGGING_CONSUMER_ID))
@@ -83,19 +82,36 @@ final class CopySearch {
 
     private void onResponse(int broker, @Nullable ApiMessage response) {
         PartitionData data = partition(response);
-        Errors error = data == null ? Errors.REQUEST_TIMED_OUT : Errors.forCode(data.errorCode());
+        Errors error = errorOf(data);
         // Copied at once, since the response is valid only until this method returns.
         FetchedBatches batches = data != null && error == Errors.NONE
                 && data.records() instanceof MemoryRecords records
                         ? FetchedBatches.copyOf(records.buffer(), request.endOffset())
                         : null;
         shard.execute(() -> {
-            if (batches == null)
-                failed(broker, error);
-            else
+            if (batches != null)
                 callback.accept(
                         new RepairResponse.Batches(broker, batches.records(), batches.endOffset()));
+            else if (error == Errors.NONE)
+                probeEnd(broker);
+            else
+                failed(broker, error);
         });
+    }
+
+    /**
+     * An empty response comes from a log that ends at the range, but also from one whose high watermark lags or whose
+     * disk is slow. Only for the first is the next offset out of range.
+     */
+    private void probeEnd(int broker) {
+        peers.send(broker, VERSION, fetch(request.firstOffset() + 1), TIMEOUT_MS, response -> {
+            Errors error = errorOf(partition(response));
+            shard.execute(() -> failed(broker, error == Errors.OFFSET_OUT_OF_RANGE ? error : Errors.NONE));
+        });
+    }
+
+    private static Errors errorOf(@Nullable PartitionData data) {
+        return data == null ? Errors.REQUEST_TIMED_OUT : Errors.forCode(data.errorCode());
     }
 
     private static @Nullable PartitionData partition(@Nullable ApiMessage response) {
@@ -105,10 +121,10 @@ final class CopySearch {
                 .orElse(null);
     }
 
+    /** A replica that ends before the range is not waited for: it can get the records only from another one. */
     private void failed(int broker, Errors error) {
         LOG.debug("Failed to fetch an intact copy from broker {} for {}: {}", broker, request, error);
-        boolean isDeleted = error == Errors.OFFSET_OUT_OF_RANGE && sources.inSync().contains(broker);
-        mayHaveCopy |= error != Errors.CORRUPT_MESSAGE && !isDeleted;
+        mayHaveCopy |= error != Errors.CORRUPT_MESSAGE && error != Errors.OFFSET_OUT_OF_RANGE;
         next();
     }
 }

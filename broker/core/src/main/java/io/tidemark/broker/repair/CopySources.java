@@ -14,10 +14,9 @@ import org.apache.kafka.common.TopicIdPartition;
  * the other members of the ISR, and the other replicas.
  *
  * @param live the brokers to ask
- * @param inSync those of them that have everything below the high watermark
  * @param isComplete whether {@code live} contains all replicas that may have a copy
  */
-record CopySources(List<Integer> live, Set<Integer> inSync, boolean isComplete) {
+record CopySources(List<Integer> live, boolean isComplete) {
     /** The most brokers that are asked for one request. */
     static final int MAX_SOURCES = 5;
 
@@ -25,7 +24,7 @@ record CopySources(List<Integer> live, Set<Integer> inSync, boolean isComplete) 
     static CopySources of(ClusterImage image, TopicIdPartition id, int self, Set<Integer> excluded) {
         PartitionImage partition = image.topics().partition(id.topicId(), id.partition());
         if (partition == null)
-            return new CopySources(List.of(), Set.of(), false);
+            return new CopySources(List.of(), false);
         Set<Integer> ordered = new LinkedHashSet<>();
         if (partition.hasLeader())
             ordered.add(partition.leader());
@@ -39,6 +38,6 @@ record CopySources(List<Integer> live, Set<Integer> inSync, boolean isComplete) 
             if (live.size() < MAX_SOURCES && broker != null && !broker.isFenced())
                 live.add(each);
         }
-        return new CopySources(live, Set.copyOf(partition.isr().toList()), live.size() == ordered.size());
+        return new CopySources(live, live.size() == ordered.size());
     }
 }

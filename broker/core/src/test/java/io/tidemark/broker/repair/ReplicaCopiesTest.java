@@ -32,6 +32,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 repairs a partition with replicas 1 to 4, of which 2 leads and 4 is not in sync. */
 class ReplicaCopiesTest {
@@ -42,6 +44,9 @@ class ReplicaCopiesTest {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedShard shard = scheduler.shard("shard");
     private final Map<Integer, PartitionData> answers = new HashMap<>();
+
+    /** The brokers that send no records, and where their logs end. */
+    private final Map<Integer, Long> logEndOffsets = new HashMap<>();
     private final List<Integer> asked = new ArrayList<>();
     private final List<FetchRequestData> requests = new ArrayList<>();
     private final List<RepairResponse> responses = new ArrayList<>();
@@ -61,7 +66,10 @@ class ReplicaCopiesTest {
             Consumer<@Nullable ApiMessage> callback) {
         asked.add(broker);
         requests.add((FetchRequestData) request);
-        PartitionData answer = answers.get(broker);
+        long offset = requests.getLast().topics().getFirst().partitions().getFirst().fetchOffset();
+        Long end = logEndOffsets.get(broker);
+        PartitionData answer = end == null ? answers.get(broker)
+                : error(offset > end ? Errors.OFFSET_OUT_OF_RANGE : Errors.NONE);
         shard.schedule(answer == null ? timeoutMs : 1, () -> callback.accept(answer == null ? null
                 : new FetchResponseData().setResponses(List.of(
                         new FetchableTopicResponse().setTopicId(TOPIC).setPartitions(List.of(answer))))));
@@ -147,9 +155,25 @@ class ReplicaCopiesTest {
         answers.put(3, error(Errors.OFFSET_OUT_OF_RANGE));
         answers.put(4, error(Errors.CORRUPT_MESSAGE));
         assertThat(fetch(100, 110)).isEqualTo(new NoCopy());
-        answers.put(4, error(Errors.OFFSET_OUT_OF_RANGE));
-        assertThat(fetch(100, 110)).as("4 may not have copied it yet").isEqualTo(new Unavailable());
         assertThat(fetch(100, 110, 2, 3, 4)).isEqualTo(new NoCopy());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {90, 100})
+    void aFollowerThatIsStuckBeforeTheRangeIsNotWaitedFor(long logEndOffset) {
+        answers.put(2, error(Errors.CORRUPT_MESSAGE));
+        logEndOffsets.putAll(Map.of(3, logEndOffset, 4, logEndOffset));
+        assertThat(fetch(100, 110)).isEqualTo(new NoCopy());
+
+        answers.remove(2);
+        assertThat(fetch(100, 110)).as("the leader may have it").isEqualTo(new Unavailable());
+    }
+
+    @Test
+    void aFollowerWhoseHighWatermarkLagsMayHaveACopyLater() {
+        answers.put(2, error(Errors.CORRUPT_MESSAGE));
+        logEndOffsets.putAll(Map.of(3, 101L, 4, 100L));
+        assertThat(fetch(100, 110)).isEqualTo(new Unavailable());
     }
 
     @Test

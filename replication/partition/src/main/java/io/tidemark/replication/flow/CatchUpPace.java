@@ -66,7 +66,7 @@ final class CatchUpPace {
 
         /** @param bytes of the append, times the followers that catch up */
         void appended(long bytes) {
-            long nowMs = roll();
+            double nowMs = roll();
             writtenBytes += bytes;
             if (countedPeriodMs != periodStartMs)
                 writtenPartitions++;

@@ -35,21 +35,16 @@ final class CommittedBatches {
         return !waiting.isEmpty();
     }
 
-    /**
-     * Takes the next batch.
-     *
-     * @return the batches of the transaction that it aborts; none for other batches
-     */
-    List<ByteBuffer> add(RecordBatch batch) throws IOException {
+    /** Takes the next batch. */
+    void add(RecordBatch batch) throws IOException {
         if (batch.recordCount() == 0)
-            return List.of();
+            return;
         if (batch.isControl())
-            return end(batch);
-        if (batch.isTransactional())
+            end(batch);
+        else if (batch.isTransactional())
             hold(batch);
         else
             receiver.accept(batch);
-        return List.of();
     }
 
     private void hold(RecordBatch batch) {
@@ -61,16 +56,14 @@ final class CommittedBatches {
                 .add(ByteBuffer.allocate(size).put(0, batch.buffer(), batch.position(), size));
     }
 
-    private List<ByteBuffer> end(RecordBatch control) throws IOException {
+    private void end(RecordBatch control) throws IOException {
         TransactionMarker marker = TransactionMarker.read(control);
         List<ByteBuffer> ended = marker == null ? null : waiting.remove(control.producerId());
         if (marker == null || ended == null)
-            return List.of();
+            return;
         waitingBytes -= ended.stream().mapToLong(ByteBuffer::capacity).sum();
-        if (marker.isAbort())
-            return ended;
-        pass(ended);
-        return List.of();
+        if (!marker.isAbort())
+            pass(ended);
     }
 
     /** Passes on the batches of the open transactions as if these were committed. */

@@ -102,17 +102,32 @@ final class CopyRequests implements AutoCloseable {
         void begin() {
             boolean needsKeys = CopyReview.mayLackTombstones(log, request, copy);
             CopyReview last = review;
-            if (last != null && last.covers(copy.brokerId(), request, needsKeys)) {
+            if (last == null || !last.isContinuedBy(request))
+                review(request.firstOffset(), needsKeys);
+            else if (last.brokerId() != copy.brokerId())
+                change(last, needsKeys);
+            else if (needsKeys && !last.comparesKeys())
+                review(last.rangeStart(), true);
+            else
                 step(last);
-                return;
-            }
+        }
+
+        /** No review has compared this part of the range with the earlier ones of another replica. */
+        private void change(CopyReview last, boolean needsKeys) {
+            if (request.firstOffset() == last.rangeStart())
+                review(request.firstOffset(), needsKeys);
+            else
+                then.accept(new RepairResponse.Unavailable());
+        }
+
+        private void review(long rangeStart, boolean needsKeys) {
             boolean[] isSame = {false};
             onIo.accept(() -> {
                 close();
                 isSame[0] = isOwn.test(copy.records());
             }, () -> {
                 review = isSame[0] ? null
-                        : new CopyReview(log, copy.brokerId(), request.firstOffset(), request.endOffset(),
+                        : new CopyReview(log, copy.brokerId(), rangeStart, request.endOffset(),
                                 needsKeys, CopyReview.MAX_TABLE_BYTES);
                 if (review == null)
                     then.accept(copy);
@@ -175,7 +190,7 @@ final class CopyRequests implements AutoCloseable {
 
         private void refuse(String reason) {
             LOG.warn(
-                    "Not repairing {} from offset {} with the copy of broker {}, since deleted keys might return: {}."
+                    "Not repairing {} from offset {} with the copy of broker {}, since deleted or aborted records might return: {}."
                             + " If no other copy fits, reassign the partition away from this broker",
                     replica.partition(),
                     request.firstOffset(), copy.brokerId(), reason);

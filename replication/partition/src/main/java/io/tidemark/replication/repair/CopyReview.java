@@ -1,10 +1,13 @@
 package io.tidemark.replication.repair;
 
+import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.LogRestoration.Expected;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.producer.AbortedTransaction;
+import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.record.BatchRewrite;
 import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
@@ -13,9 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,14 +24,16 @@ import org.jspecify.annotations.Nullable;
  * a tombstone for as long as it has the key's values, but parts of two replicas need not:
  *
  * <ul>
- *   <li>The copy may have a value, or an aborted record, whose tombstone or marker this log has removed after the range.
- *       The other replica still has those, so it is read up to this log's last gap, and such records are left out.
+ *   <li>The copy may have a value whose tombstone this log has removed after the range. The other replica still has that
+ *       one, so it is read up to this log's last gap, and such values are left out.
  *   <li>The copy may lack the tombstone of a value that this log has before the range, unless this log is compacted
  *       beyond the range. Then the other replica has no record of that key. That is no evidence on which to delete the
  *       value, so the copy is refused.
  * </ul>
  *
- * {@link #stage} determines whether {@link #read}, {@link #accept} or {@link #filter} is next. These block, and throw
+ * A {@link TransactionReview} does the same for the markers of transactions.
+ *
+ * <p>{@link #stage} determines whether {@link #read}, {@link #accept} or {@link #filter} is next. These block, and throw
  * {@link UnusableCopyException}. Used by one thread at a time.
  */
 final class CopyReview implements AutoCloseable {
@@ -39,7 +42,7 @@ final class CopyReview implements AutoCloseable {
 
     /** The next step. */
     enum Stage {
-        /** Reading this log, for its last gap and its tombstones. */
+        /** Reading this log, for its last gap, its tombstones and its transactions. */
         READING,
         /** Requesting the other replica's batches from {@link #nextOffset} to {@link #endOffset}. */
         REQUESTING,
@@ -68,9 +71,10 @@ final class CopyReview implements AutoCloseable {
             batch -> requireRoom(known().putTombstones(batch)));
     private final CommittedBatches otherCommitted = new CommittedBatches(this::addCommitted);
     private final CommittedBatches earlierCommitted = new CommittedBatches(this::requireKnownKeys);
+    private final TransactionReview transactions;
 
-    /** The first offsets of the aborted transactions that are open at the range's end, by their producers. */
-    private final Map<Long, Long> abortedFrom = new HashMap<>();
+    /** The transaction indexes of the segments with a part of the range. */
+    private final List<TransactionIndex> indexes;
 
     /** The other replica's tombstones between the range and the last gap. */
     private @Nullable KeyOffsets deleted;
@@ -103,8 +107,12 @@ final class CopyReview implements AutoCloseable {
         highWatermark = log.highWatermark();
         epochs = log.copyOfEpochs();
         List<Expected> all = new LogRestoration(log).all();
-        own = new IntactBatches(
-                all.stream().filter(each -> comparesKeys || each.segment().endOffset() > rangeEnd).toList());
+        own = new IntactBatches(all);
+        transactions = new TransactionReview(rangeStart, rangeEnd, !log.isInActiveSegment(rangeStart));
+        indexes = all.stream()
+                .filter(each -> each.segment().baseOffset() < rangeEnd && each.segment().endOffset() > rangeStart)
+                .map(each -> TransactionIndex.in(each.disk(), log.directory(), each.segment().baseOffset()))
+                .toList();
         earlier = new IntactBatches(
                 all.stream().filter(each -> each.segment().baseOffset() < rangeStart).toList());
         completeFrom = rangeEnd;
@@ -141,10 +149,21 @@ final class CopyReview implements AutoCloseable {
         return batches;
     }
 
-    /** Whether this review also serves for a later part of the range. */
-    boolean covers(int broker, RepairRequest request, boolean needsKeys) {
-        return stage == Stage.DONE && broker == brokerId && request.firstOffset() >= rangeStart
-                && request.endOffset() == rangeEnd && (comparesKeys || !needsKeys);
+    /** Whether a request is for the rest of a range whose copy has passed this review. */
+    boolean isContinuedBy(RepairRequest request) {
+        return stage == Stage.DONE && request.firstOffset() >= rangeStart && request.endOffset() == rangeEnd;
+    }
+
+    int brokerId() {
+        return brokerId;
+    }
+
+    long rangeStart() {
+        return rangeStart;
+    }
+
+    boolean comparesKeys() {
+        return comparesKeys;
     }
 
     Stage stage() {
@@ -172,17 +191,35 @@ final class CopyReview implements AutoCloseable {
     }
 
     private void readOwn() throws IOException {
-        if (own.step(this::addOwn, afterDamage -> next = Math.max(next, afterDamage)))
+        if (own.step(this::addOwn, this::skipOwnDamage))
             return;
         if (next < logEndOffset)
             completeFrom = logEndOffset;
-        next = comparesKeys ? logStartOffset : rangeStart;
-        stage = comparesKeys || completeFrom > rangeEnd ? Stage.REQUESTING : Stage.DONE;
+        for (TransactionIndex each : indexes) entriesOf(each).forEach(transactions::addIndexed);
+        next = comparesKeys ? logStartOffset : Math.max(logStartOffset, transactions.firstOffset());
+        stage = Stage.REQUESTING;
+    }
+
+    private void skipOwnDamage(long endOffset) {
+        next = Math.max(next, endOffset);
+        transactions.skipOwnDamage(endOffset);
+    }
+
+    private List<AbortedTransaction> entriesOf(TransactionIndex index) throws IOException {
+        List<AbortedTransaction> entries = new ArrayList<>();
+        try {
+            index.collect(rangeStart, rangeEnd, Integer.MAX_VALUE, entries);
+            return entries;
+        } catch (CorruptStateFileException rebuiltBeforeUse) {
+            return List.of();
+        }
     }
 
     private void addOwn(RecordBatch batch) throws IOException {
         if (comparesKeys)
             ownCommitted.add(batch);
+        if (batch.nextOffset() > logStartOffset)
+            transactions.addOwn(batch);
         if (batch.baseOffset() < rangeEnd)
             return;
         if (!isComplete(batch))
@@ -226,14 +263,18 @@ final class CopyReview implements AutoCloseable {
         guarded(() -> {
             for (RecordBatch batch : batchesOf(response.records())) addOther(batch);
         });
-        boolean isEnough = !comparesKeys && next > completeFrom && !otherCommitted.isWaiting();
+        boolean isPastGaps = completeFrom > rangeEnd ? next > completeFrom : next >= rangeEnd;
+        boolean isEnough = !comparesKeys && isPastGaps && !otherCommitted.isWaiting()
+                && !transactions.isWaiting();
         boolean isLast = isEnough || next >= endOffset() || response.endOffset() != RepairResponse.MORE;
         if (!isLast && next <= before)
             throw new UnusableCopyException("it has sent no batch from offset " + before + " on");
-        if (isLast && !isSameHistory)
+        if (!isLast)
+            return;
+        if (!isSameHistory)
             throw new UnusableCopyException("it has another leader epoch before offset " + next);
-        if (isLast)
-            stage = comparesKeys ? Stage.COMPARING : Stage.DONE;
+        transactions.finish();
+        stage = comparesKeys ? Stage.COMPARING : Stage.DONE;
     }
 
     private void addOther(RecordBatch batch) throws IOException {
@@ -241,14 +282,10 @@ final class CopyReview implements AutoCloseable {
         next = batch.nextOffset();
         int epoch = epochs.epochFor(batch.baseOffset());
         isSameHistory = epoch < 0 || batch.leaderEpoch() < 0 || batch.leaderEpoch() == epoch;
-        if (!comparesKeys && batch.baseOffset() >= completeFrom && !batch.isControl())
-            return;
-        List<ByteBuffer> aborted = otherCommitted.add(batch);
-        if (aborted.isEmpty() || batch.baseOffset() < rangeEnd || batch.baseOffset() >= completeFrom)
-            return;
-        long first = new RecordBatch().wrap(aborted.getFirst(), 0).baseOffset();
-        if (first < rangeEnd)
-            abortedFrom.put(batch.producerId(), first);
+        transactions.addOther(batch, completeFrom);
+        if (comparesKeys || batch.isControl()
+                || (batch.baseOffset() >= rangeEnd && batch.baseOffset() < completeFrom))
+            otherCommitted.add(batch);
     }
 
     private void addCommitted(RecordBatch batch) throws IOException {
@@ -261,7 +298,7 @@ final class CopyReview implements AutoCloseable {
         requireRoom(deleted.putTombstones(batch));
     }
 
-    /** Returns a part of the copy without the records that are deleted or aborted after the range. */
+    /** Returns a part of the copy without the records that are deleted after the range, or aborted. */
     ByteBuffer filter(ByteBuffer records) {
         List<ByteBuffer> kept = new ArrayList<>();
         guarded(() -> {
@@ -272,15 +309,14 @@ final class CopyReview implements AutoCloseable {
         return all.flip();
     }
 
-    /** A transactional batch without records is left out: it would begin a transaction whose marker may be gone. */
     private ByteBuffer filter(RecordBatch batch) throws IOException {
         requireIntact(batch);
         ByteBuffer whole = batch.buffer().slice(batch.position(), batch.sizeInBytes());
+        if (transactions.isAborted(batch))
+            return ByteBuffer.allocate(0);
         if (batch.isControl() || batch.recordCount() == 0)
             return whole;
-        boolean isAborted = batch.isTransactional()
-                && batch.baseOffset() >= abortedFrom.getOrDefault(batch.producerId(), Long.MAX_VALUE);
-        BitSet retained = isAborted ? new BitSet() : notDeleted(batch);
+        BitSet retained = notDeleted(batch);
         if (retained.isEmpty())
             return batch.isTransactional() ? ByteBuffer.allocate(0) : BatchRewrite.emptied(batch);
         return retained.cardinality() == batch.recordCount() ? whole

@@ -207,14 +207,14 @@ final class RepairAttempt {
     // ---- the batches
 
     private void request(SegmentPatch now) {
-        request(now.nextOffset(), now.endOffset(), now::recognizes, batches -> {
+        request(now.nextOffset(), now.endOffset(), now::recognizes, this::onNoCopy, batches -> {
             SegmentPatch.Result[] result = {SegmentPatch.Result.BAD_COPY};
             onIo(() -> result[0] = now.accept(batches.records(), batches.endOffset()),
                     () -> onAccepted(now, result[0], batches.brokerId()));
         });
     }
 
-    private void request(long nextOffset, long endOffset, Predicate<ByteBuffer> isOwn,
+    private void request(long nextOffset, long endOffset, Predicate<ByteBuffer> isOwn, Runnable onNoCopy,
             Consumer<RepairResponse.Batches> accept) {
         long firstOffset = expected == null ? nextOffset : expected.firstNeeded(nextOffset);
         if (firstOffset >= endOffset) {
@@ -224,7 +224,7 @@ final class RepairAttempt {
         copies.request(firstOffset, endOffset, isOwn, response -> {
             switch (response) {
                 case RepairResponse.Batches batches -> accept.accept(batches);
-                case RepairResponse.NoCopy _ -> onNoCopy();
+                case RepairResponse.NoCopy _ -> onNoCopy.run();
                 case RepairResponse.Unavailable _ -> end(RepairOutcome.UNAVAILABLE);
             }
         });
@@ -340,23 +340,37 @@ final class RepairAttempt {
     private void step(SegmentRebuild now, DamagedRange left, int brokerId) {
         switch (now.stage()) {
             case COPYING, COMMITTING, DELETING, SYNCING -> onIo(now::onIo, () -> step(now, left, brokerId));
-            case REQUESTING -> request(now.nextOffset(), now.endOffset(), _ -> false, batches -> {
-                SegmentPatch.Result[] result = {SegmentPatch.Result.BAD_COPY};
-                onIo(() -> result[0] = now.accept(batches.records(), batches.endOffset()), () -> {
-                    if (result[0] == SegmentPatch.Result.BAD_COPY)
-                        copies.exclude(batches.brokerId());
-                    if (result[0] == SegmentPatch.Result.OTHER_SIZE)
-                        end(RepairOutcome.NO_COPY);
-                    else
-                        step(now, left, batches.brokerId());
-                });
-            });
+            case REQUESTING -> request(now.nextOffset(), now.endOffset(), _ -> false,
+                    () -> onNoCopy(now, left, brokerId), batches -> append(now, left, batches));
             case REPLACING, RENAMING -> onLog(() -> {
                 now.onShard(log);
                 step(now, left, brokerId);
             });
             case DONE -> onLog(() -> rebuilt(now, left, brokerId));
         }
+    }
+
+    private void append(SegmentRebuild now, DamagedRange left, RepairResponse.Batches batches) {
+        SegmentPatch.Result[] result = {SegmentPatch.Result.BAD_COPY};
+        onIo(() -> result[0] = now.accept(batches.records(), batches.endOffset()), () -> {
+            if (result[0] == SegmentPatch.Result.BAD_COPY)
+                copies.exclude(batches.brokerId());
+            if (result[0] == SegmentPatch.Result.OTHER_SIZE)
+                end(RepairOutcome.NO_COPY);
+            else
+                step(now, left, batches.brokerId());
+        });
+    }
+
+    /** A follower that is stuck among the missing records has only the first of them, which are restored. */
+    private void onNoCopy(SegmentRebuild now, DamagedRange left, int brokerId) {
+        boolean[] isComplete = {false};
+        onIo(() -> isComplete[0] = now.completeEarly(), () -> {
+            if (isComplete[0])
+                step(now, left, brokerId);
+            else
+                onNoCopy();
+        });
     }
 
     private void rebuilt(SegmentRebuild now, DamagedRange left, int brokerId) {

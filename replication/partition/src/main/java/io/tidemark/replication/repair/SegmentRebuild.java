@@ -196,6 +196,20 @@ public final class SegmentRebuild implements AutoCloseable {
         return Result.RESTORED;
     }
 
+    /**
+     * Completes a new segment with the batches so far, when no replica has the next ones; the rest stays missing.
+     *
+     * @return false if there are none, or the rest would not be missed
+     */
+    boolean completeEarly() {
+        DamagedRange wanted = range;
+        if (wanted == null || !wanted.isGap() || !expected.isGapless() || !isNewSegment()
+                || replacement.size() == 0)
+            return false;
+        complete(wanted);
+        return true;
+    }
+
     private boolean isFull() {
         return isNewSegment() && replacement.size() >= maxBytes;
     }

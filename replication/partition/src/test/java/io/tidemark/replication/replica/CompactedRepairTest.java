@@ -7,6 +7,8 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.repair.RepairResponse;
+import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.ProduceRequest;
 import java.io.IOException;
@@ -103,11 +105,98 @@ class CompactedRepairTest {
         write(NO_PRODUCER, record("deleted", null));
         removeTombstones(replica.other);
 
-        long offset = destroy(index);
-        errorAt(offset);
-        replica.it.passMs(2_000);
+        assertStaysDamaged(destroy(index));
+    }
 
-        assertThat(errorAt(offset)).isEqualTo(Errors.CORRUPT_MESSAGE);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyThatHasLostTheMarkerOfAnEarlierTransactionIsRefused(boolean isCommit) throws IOException {
+        write(PRODUCER, record("key", "1"));
+        fill();
+        int index = replica.segments().size() - 1;
+        end(isCommit);
+        overwriteInLaterTransaction();
+        removeTombstones(replica.other);
+
+        assertStaysDamaged(destroy(index));
+    }
+
+    @Test
+    void oneThatStillHasThatTransactionIsUsed() throws IOException {
+        write(PRODUCER, record("kept", "value"));
+        fill();
+        int index = replica.segments().size() - 1;
+        write(NO_PRODUCER, record("key", "1"));
+        end(true);
+        overwriteInLaterTransaction();
+        removeTombstones(replica.other);
+
+        destroy(index);
+
+        assertThat(keys()).containsOnlyOnce("kept", "key");
+    }
+
+    /** Its entry in the transaction index would abort the producer's later records too. */
+    @Test
+    void aCopyThatHasLostAWholeAbortedTransactionIsRefused() throws IOException {
+        write(PRODUCER, record("key", "1"));
+        end(false);
+        overwriteInLaterTransaction();
+        removeTombstones(replica.other);
+
+        assertStaysDamaged(destroy(0));
+    }
+
+    @Test
+    void aCopyWithATransactionWhoseCommitMarkerThisLogHasRemovedIsRefused() throws IOException {
+        write(PRODUCER, record("key", "1"));
+        fill();
+        end(true);
+        overwriteInLaterTransaction();
+        removeTombstones(replica.it);
+
+        assertStaysDamaged(destroy(0));
+    }
+
+    /** Its marker would come back too, but not its entry in the transaction index. */
+    @Test
+    void anAbortedTransactionThatThisLogHasRemovedIsNotRestored() throws IOException {
+        write(PRODUCER, record("aborted", "value"));
+        end(false);
+        overwriteInLaterTransaction();
+        removeTombstones(replica.it);
+        List<String> before = keys();
+
+        destroy(0);
+
+        assertThat(keys()).isEqualTo(before).doesNotContain("aborted");
+    }
+
+    @Test
+    void theCopiesOfTwoReplicasAreNotJoined() throws IOException {
+        write(NO_PRODUCER, record("first", "value"));
+        fill();
+        fill();
+        fill();
+        List<String> before = keys();
+        RepairSource other = replica.it.repairs;
+        long second = Long.parseLong(replica.segments().get(1).getFileName().toString().substring(0, 20));
+        boolean[] isThird = {false};
+        // The review reads the second segment first. A third replica answers when its copy is requested.
+        replica.it.repairs = (request, then) -> other.fetch(request, response -> {
+            isThird[0] |= replica.requests.stream().filter(each -> each.firstOffset() == second).count() > 1;
+            then.accept(response instanceof RepairResponse.Batches copy && isThird[0]
+                    ? new RepairResponse.Batches(3, copy.records(), copy.endOffset()) : response);
+        });
+        List<Path> lost = replica.segments().subList(0, 2);
+
+        restartAfter(() -> {
+            for (Path each : lost) replica.it.disk.delete(each);
+        });
+
+        assertThat(keys()).isEqualTo(before);
+        assertThat(replica.requests).filteredOn(each -> each.firstOffset() == 0)
+                .as("for a patch, a review and a rebuild, with each replica").hasSize(6);
     }
 
     @Test
@@ -196,6 +285,13 @@ class CompactedRepairTest {
         replica.flush();
     }
 
+    /** Leaves no reason to keep the producer's earlier transaction. */
+    private void overwriteInLaterTransaction() {
+        fill();
+        write(PRODUCER, record("key", "2"));
+        end(true);
+    }
+
     /** Writes keys of their own until a segment has been rolled. */
     private void fill() {
         int count = replica.segments().size();
@@ -235,6 +331,12 @@ class CompactedRepairTest {
             }
         });
         replica.it.lead(2, OneReplica.SELF);
+    }
+
+    private void assertStaysDamaged(long offset) {
+        errorAt(offset);
+        replica.it.passMs(2_000);
+        assertThat(errorAt(offset)).isEqualTo(Errors.CORRUPT_MESSAGE);
     }
 
     private Errors errorAt(long offset) {

@@ -190,6 +190,23 @@ class MissingSegmentsTest {
                 .isEqualTo(batches.stream().filter(batch -> batch.getLong(0) >= second).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void thoseThatAStuckFollowerHasAreRestoredAndTheRestIsSkipped(int first) {
+        List<ByteBuffer> batches = replica.with(80).readAll();
+        List<Path> segments = replica.segments();
+        long stuckAt = offsetOf(segments.get(first + 1));
+        long end = offsetOf(segments.get(first + 3));
+        RepairSource follower = replica.it.repairs;
+        replica.it.repairs = (request, response) -> (request.firstOffset() < stuckAt ? follower
+                : RepairSource.NONE).fetch(request, response);
+
+        restartWithout(segments.subList(first, first + 3));
+
+        assertThat(replica.readAll()).isEqualTo(
+                batches.stream().filter(each -> each.getLong(0) < stuckAt || each.getLong(0) >= end).toList());
+    }
+
     @Test
     void theirPlaceDoesNotHoldUpRetention() {
         restartWithout(replica.with(40).segments().subList(0, 1));

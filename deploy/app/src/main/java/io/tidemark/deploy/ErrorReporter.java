@@ -65,7 +65,8 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
     /** picocli reads {@code -partitions} as {@code -p artitions}. */
     private static String missingDashHint(ParameterException error, String[] args) {
         return Stream.of(args).filter(each -> each.length() > 2 && each.substring(2).equals(error.getValue()))
-                .map(each -> "-" + each).filter(error.getCommandLine().getCommandSpec().optionsMap()::containsKey)
+                .map(each -> "-" + each)
+                .filter(error.getCommandLine().getCommandSpec().optionsMap()::containsKey)
                 .findFirst().map(each -> " (did you mean '" + each + "'?)").orElse("");
     }
 

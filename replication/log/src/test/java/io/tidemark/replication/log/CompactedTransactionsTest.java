@@ -23,7 +23,8 @@ class CompactedTransactionsTest {
     @BeforeEach
     void removeMarker() throws Exception {
         it = new CompactedLog();
-        it.append(Batches.keyed(Compression.NONE, PRODUCER, 0, true, it.records("key=1")), AppendOrigin.CLIENT);
+        it.append(Batches.keyed(Compression.NONE, PRODUCER, 0, true, it.records("key=1")),
+                AppendOrigin.CLIENT);
         it.put("first=" + "x".repeat(1_500)).put("second=" + "x".repeat(1_500));
         afterSnapshot = it.log.logEndOffset();
         end(true);
@@ -35,7 +36,8 @@ class CompactedTransactionsTest {
     }
 
     private void end(boolean isCommit) {
-        it.append(Batches.marker(PRODUCER, NEXT_EPOCH, it.clock.wallMs(), isCommit), AppendOrigin.COORDINATOR);
+        it.append(Batches.marker(PRODUCER, NEXT_EPOCH, it.clock.wallMs(), isCommit),
+                AppendOrigin.COORDINATOR);
     }
 
     /** Kafka writes its recovery points once a minute, however far its cleaner has come. */

@@ -33,7 +33,8 @@ public final class SlowBrokers {
                 (known, first) -> nowMs - known.lastMs <= maxGapMs(known) ? new Delays(known.firstMs, nowMs)
                         : first);
         if (!wasSlow && contains(brokerId, nowMs))
-            LOG.info("Broker {} copies much more slowly than other followers; removing it from the ISRs in which it lags",
+            LOG.info(
+                    "Broker {} copies much more slowly than other followers; removing it from the ISRs in which it lags",
                     brokerId);
     }
 

@@ -38,7 +38,8 @@ public record PartitionRegistration(int leader, int leaderEpoch, int partitionEp
 
     /** Returns the registration after the controllers have accepted an ISR proposal. */
     public PartitionRegistration withIsr(BrokerIds newIsr, int newPartitionEpoch) {
-        return new PartitionRegistration(leader, leaderEpoch, newPartitionEpoch, replicas, newIsr, adding, mirroring);
+        return new PartitionRegistration(leader, leaderEpoch, newPartitionEpoch, replicas, newIsr, adding,
+                mirroring);
     }
 
     /** Returns whether only a mirror appends to the partition. */

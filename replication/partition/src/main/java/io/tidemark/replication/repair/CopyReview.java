@@ -110,7 +110,8 @@ final class CopyReview implements AutoCloseable {
         own = new IntactBatches(all);
         transactions = new TransactionReview(rangeStart, rangeEnd, !log.isInActiveSegment(rangeStart));
         indexes = all.stream()
-                .filter(each -> each.segment().baseOffset() < rangeEnd && each.segment().endOffset() > rangeStart)
+                .filter(each -> each.segment().baseOffset() < rangeEnd
+                        && each.segment().endOffset() > rangeStart)
                 .map(each -> TransactionIndex.in(each.disk(), log.directory(), each.segment().baseOffset()))
                 .toList();
         earlier = new IntactBatches(

@@ -73,7 +73,8 @@ final class TransactionReview {
             unconfirmed.remove(batch.producerId());
         else if (offset < rangeStart && isData(batch))
             unconfirmed.merge(batch.producerId(), new Span(offset, offset),
-                    (earlier, next) -> earlier.last() < lastDamageEnd ? next : new Span(earlier.first(), offset));
+                    (earlier, next) -> earlier.last() < lastDamageEnd ? next
+                            : new Span(earlier.first(), offset));
         requireRoom();
     }
 
@@ -166,6 +167,7 @@ final class TransactionReview {
     private void requireRoom() {
         if (unconfirmed.size() + indexedMarkers.size() + nextMarkers.size() + open.size()
                 + abortedCount > MAX_TRANSACTIONS)
-            throw new UnusableCopyException("there are more than " + MAX_TRANSACTIONS + " transactions to compare");
+            throw new UnusableCopyException(
+                    "there are more than " + MAX_TRANSACTIONS + " transactions to compare");
     }
 }

@@ -204,7 +204,8 @@ class MissingSegmentsTest {
         restartWithout(segments.subList(first, first + 3));
 
         assertThat(replica.readAll()).isEqualTo(
-                batches.stream().filter(each -> each.getLong(0) < stuckAt || each.getLong(0) >= end).toList());
+                batches.stream().filter(each -> each.getLong(0) < stuckAt || each.getLong(0) >= end)
+                        .toList());
     }
 
     @Test

@@ -114,7 +114,8 @@ class AgedKafkaIT {
             lastEpochs = controls.leaderEpochs();
             for (int node : nodes) {
                 served.put(node, readFrom(node, controls));
-                servedBy(node).logs().forEach((partition, log) -> progress(partition + " on " + node + ": " + log));
+                servedBy(node).logs()
+                        .forEach((partition, log) -> progress(partition + " on " + node + ": " + log));
             }
         }
 
@@ -135,7 +136,8 @@ class AgedKafkaIT {
                     .anyMatch(each -> each.bounds().logStartOffset() > 0)
                     .anyMatch(each -> each.epochEnds().stream().distinct().count() > 2);
             assertThat(state.groupOffsets()).isNotEmpty();
-            assertThat(nodes).map(node -> kafka.logDirectory(node).resolve("backlog-0/00000000000000000000.log"))
+            assertThat(nodes)
+                    .map(node -> kafka.logDirectory(node).resolve("backlog-0/00000000000000000000.log"))
                     .anySatisfy(first -> assertThat(first).isEmptyFile());
             assertThat(kafka.logDirectory(nodes.getFirst()).resolve("cleaner-offset-checkpoint")).content()
                     .containsPattern("__consumer_offsets \\d [1-9]");
@@ -154,7 +156,8 @@ class AgedKafkaIT {
                         return state;
                     });
                 } finally {
-                    progress("mirrored: " + InProcessCommand.execute(copy.cluster(), "mirror", "status", "aged"));
+                    progress("mirrored: "
+                            + InProcessCommand.execute(copy.cluster(), "mirror", "status", "aged"));
                 }
             }
         }
@@ -220,17 +223,20 @@ class AgedKafkaIT {
         }
 
         private void scrub() {
-            assertThat(InProcessCommand.execute(kafka, "log", "scrub", "--json").out()).startsWith("{\"ok\":true")
+            assertThat(InProcessCommand.execute(kafka, "log", "scrub", "--json").out())
+                    .startsWith("{\"ok\":true")
                     .doesNotContainPattern("\"found\":[1-9]");
         }
 
         private static void assertIntact(Path logDirectory) {
-            Command.Ended check = InProcessCommand.execute(new String[] {"log", "check", logDirectory.toString()});
+            Command.Ended check = InProcessCommand
+                    .execute(new String[] {"log", "check", logDirectory.toString()});
             assertThat(check.exitCode()).as("%s", check).isZero();
         }
 
         private void progress(String event) {
-            System.out.printf("%s, %3.0f s: %s%n", home.getFileName(), (System.nanoTime() - beganNanos) / 1e9, event);
+            System.out.printf("%s, %3.0f s: %s%n", home.getFileName(), (System.nanoTime() - beganNanos) / 1e9,
+                    event);
         }
     }
 }

@@ -56,7 +56,8 @@ enum AgedTopic {
     }
 
     List<TopicPartition> partitions() {
-        return IntStream.range(0, partitionCount).mapToObj(each -> new TopicPartition(topic(), each)).toList();
+        return IntStream.range(0, partitionCount).mapToObj(each -> new TopicPartition(topic(), each))
+                .toList();
     }
 
     NewTopic toNewTopic(SplittableRandom random) {

@@ -43,7 +43,8 @@ final class AgingClients implements AutoCloseable {
     AgingClients(String address, SplittableRandom random) {
         this.address = address;
         this.random = random;
-        try (KafkaConsumer<String, String> member = TopicContents.consumer(Map.of("bootstrap.servers", address),
+        try (KafkaConsumer<String, String> member = TopicContents.consumer(
+                Map.of("bootstrap.servers", address),
                 Map.of("group.id", GROUPS.getLast()))) {
             transactionalGroup = member.groupMetadata();
         }
@@ -73,8 +74,9 @@ final class AgingClients implements AutoCloseable {
 
     /** Returns an offset to commit for a partition, a little behind its end. */
     Map<TopicPartition, OffsetAndMetadata> position(TopicPartition partition) {
-        return Map.of(partition, new OffsetAndMetadata(Math.max(0, acknowledged(partition) - random.nextInt(20)),
-                Optional.empty(), "after " + written));
+        return Map.of(partition,
+                new OffsetAndMetadata(Math.max(0, acknowledged(partition) - random.nextInt(20)),
+                        Optional.empty(), "after " + written));
     }
 
     /** Does not wait, so a leader that is killed next may be the only replica with these records. */
@@ -151,7 +153,8 @@ final class AgingClients implements AutoCloseable {
     private void send(KafkaProducer<String, String> producer, List<ProducerRecord<String, String>> records) {
         records.forEach(each -> producer.send(each, (stored, failure) -> {
             if (failure == null)
-                acknowledged.merge(new TopicPartition(stored.topic(), stored.partition()), stored.offset() + 1,
+                acknowledged.merge(new TopicPartition(stored.topic(), stored.partition()),
+                        stored.offset() + 1,
                         Math::max);
         }));
     }

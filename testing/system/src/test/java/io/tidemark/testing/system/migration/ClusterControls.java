@@ -40,7 +40,8 @@ record ClusterControls(ServerCluster cluster, Admin admin) {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<TopicPartition> PARTITIONS = Stream.concat(AgedTopic.allPartitions().stream(),
             INTERNAL_TOPICS.stream()
-                    .flatMap(topic -> IntStream.range(0, 3).mapToObj(each -> new TopicPartition(topic, each))))
+                    .flatMap(
+                            topic -> IntStream.range(0, 3).mapToObj(each -> new TopicPartition(topic, each))))
             .toList();
     private static final List<String> TOPICS = PARTITIONS.stream().map(TopicPartition::topic).distinct()
             .toList();
@@ -60,10 +61,12 @@ record ClusterControls(ServerCluster cluster, Admin admin) {
 
     void configure(List<String> topics, Map<String, String> configs) throws Exception {
         List<AlterConfigOp> changes = configs.entrySet().stream().map(
-                each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
+                each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()),
+                        AlterConfigOp.OpType.SET))
                 .toList();
         eventually(() -> admin.incrementalAlterConfigs(topics.stream().collect(
-                Collectors.toMap(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic), _ -> changes)))
+                Collectors.toMap(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic),
+                        _ -> changes)))
                 .all().get());
     }
 
@@ -78,7 +81,8 @@ record ClusterControls(ServerCluster cluster, Admin admin) {
 
     KafkaFuture<Void> reassign(List<TopicPartition> partitions, List<Integer> replicas) {
         return admin.alterPartitionReassignments(partitions.stream().collect(
-                Collectors.toMap(Function.identity(), _ -> Optional.of(new NewPartitionReassignment(replicas)))))
+                Collectors.toMap(Function.identity(),
+                        _ -> Optional.of(new NewPartitionReassignment(replicas)))))
                 .all();
     }
 

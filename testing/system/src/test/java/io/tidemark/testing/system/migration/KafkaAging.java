@@ -98,7 +98,8 @@ final class KafkaAging {
         else if (choice < 81)
             clients.replaceProducer();
         else if (choice < 93)
-            attempt(admin.alterConsumerGroupOffsets(any(AgingClients.GROUPS), clients.position(anyPartition()))
+            attempt(admin
+                    .alterConsumerGroupOffsets(any(AgingClients.GROUPS), clients.position(anyPartition()))
                     .all());
         else if (choice < 94)
             attempt(admin.deleteConsumerGroups(List.of(any(AgingClients.GROUPS))).all());

@@ -22,11 +22,13 @@ record ServedLog(Bounds bounds, List<Row> committed, List<Row> all, List<Long> e
     record Bounds(long logStartOffset, long lastStableOffset, long highWatermark) {}
 
     boolean hasGaps() {
-        return IntStream.range(1, all.size()).anyMatch(i -> all.get(i).offset() - all.get(i - 1).offset() > 10);
+        return IntStream.range(1, all.size())
+                .anyMatch(i -> all.get(i).offset() - all.get(i - 1).offset() > 10);
     }
 
     boolean hasAbortedRecords() {
-        return all.stream().filter(each -> each.offset() < bounds.lastStableOffset()).count() > committed.size();
+        return all.stream().filter(each -> each.offset() < bounds.lastStableOffset()).count() > committed
+                .size();
     }
 
     /** @param isCompactedFurther whether this log may lack records that do not determine a key's final value */

@@ -45,13 +45,15 @@ record ServedState(Map<TopicPartition, ServedLog> logs, Map<String, String> grou
         Map<TopicPartition, Reading> all = consume(client, "read_uncommitted");
         Map<TopicPartition, Reading> committed = consume(client, "read_committed");
         Map<TopicPartition, ServedLog> logs = new LinkedHashMap<>();
-        try (RawKafkaClient raw = new RawKafkaClient(cluster.clientAddress(leader), (int) PATIENCE.toMillis())) {
+        try (RawKafkaClient raw = new RawKafkaClient(cluster.clientAddress(leader),
+                (int) PATIENCE.toMillis())) {
             for (TopicPartition partition : AgedTopic.allPartitions()) {
                 Reading whole = requireNonNull(all.get(partition));
                 Reading stable = requireNonNull(committed.get(partition));
-                logs.put(partition, new ServedLog(new ServedLog.Bounds(whole.start(), stable.end(), whole.end()),
-                        stable.rows(), whole.rows(),
-                        epochEnds(raw, partition, requireNonNull(lastEpochs.get(partition)))));
+                logs.put(partition,
+                        new ServedLog(new ServedLog.Bounds(whole.start(), stable.end(), whole.end()),
+                                stable.rows(), whole.rows(),
+                                epochEnds(raw, partition, requireNonNull(lastEpochs.get(partition)))));
             }
         }
         return new ServedState(logs, groupOffsets(client));
@@ -65,12 +67,14 @@ record ServedState(Map<TopicPartition, ServedLog> logs, Map<String, String> grou
             Map<TopicPartition, Reading> read = new HashMap<>();
             consumer.beginningOffsets(consumer.assignment(), PATIENCE).forEach((partition, start) -> {
                 consumer.seek(partition, start);
-                read.put(partition, new Reading(start, requireNonNull(ends.get(partition)), new ArrayList<>()));
+                read.put(partition,
+                        new Reading(start, requireNonNull(ends.get(partition)), new ArrayList<>()));
             });
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (!unread(consumer, ends).isEmpty() && System.nanoTime() < deadline) {
                 consumer.poll(Duration.ofMillis(50)).forEach(
-                        each -> requireNonNull(read.get(new TopicPartition(each.topic(), each.partition()))).rows()
+                        each -> requireNonNull(read.get(new TopicPartition(each.topic(), each.partition())))
+                                .rows()
                                 .add(Row.of(each)));
             }
             assertThat(unread(consumer, ends)).as("where a consumer with %s is stuck", isolation).isEmpty();
@@ -78,7 +82,8 @@ record ServedState(Map<TopicPartition, ServedLog> logs, Map<String, String> grou
         }
     }
 
-    private static List<String> unread(KafkaConsumer<String, String> consumer, Map<TopicPartition, Long> ends) {
+    private static List<String> unread(KafkaConsumer<String, String> consumer,
+            Map<TopicPartition, Long> ends) {
         return ends.entrySet().stream().filter(end -> consumer.position(end.getKey()) < end.getValue())
                 .map(end -> end.getKey() + " at " + consumer.position(end.getKey()) + " of " + end.getValue())
                 .toList();
@@ -99,7 +104,8 @@ record ServedState(Map<TopicPartition, ServedLog> logs, Map<String, String> grou
         OffsetForLeaderEpochRequestData request = new OffsetForLeaderEpochRequestData()
                 .setReplicaId(FetchRequest.CONSUMER_REPLICA_ID);
         request.topics().add(new OffsetForLeaderTopic().setTopic(partition.topic()).setPartitions(
-                List.of(new OffsetForLeaderPartition().setPartition(partition.partition()).setLeaderEpoch(epoch))));
+                List.of(new OffsetForLeaderPartition().setPartition(partition.partition())
+                        .setLeaderEpoch(epoch))));
         return request;
     }
 

@@ -80,7 +80,7 @@ final class SilenceAllowance {
     /** Returns what becomes of a time for a member on this machine, as starved as it is now. */
     long stretchedMs(long usualMs) {
         return Math.clamp(usualMs * starvation.allowanceMs() / limits.quickLagMs(), usualMs,
-                limits.replicaLagTimeMaxMs());
+                Math.max(usualMs, limits.replicaLagTimeMaxMs()));
     }
 
     private long usualMs(ReplicaProgress member, boolean mayWaitForDisk, long nowMs) {

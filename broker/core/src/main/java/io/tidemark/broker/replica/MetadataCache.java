@@ -127,6 +127,12 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     }
 
     @Override
+    public boolean isAdding(TopicIdPartition partition, int brokerId) {
+        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
+        return known != null && known.addingReplicas().contains(brokerId);
+    }
+
+    @Override
     public boolean isEligible(TopicIdPartition partition, int brokerId) {
         TopicImage topic = image.topics().topic(partition.topicId());
         if (topic == null || partition.partition() >= topic.partitions().size())

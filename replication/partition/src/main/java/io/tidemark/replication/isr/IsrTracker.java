@@ -132,7 +132,7 @@ public final class IsrTracker {
      * lacks no replica without it.
      */
     public boolean isCatchingUp(int brokerId) {
-        if (isMember(brokerId) || registration.adding().contains(brokerId))
+        if (isMember(brokerId) || context.cluster().isAdding(local.id(), brokerId))
             return false;
         ReplicaProgress follower = followers.find(brokerId);
         return follower != null && policy.isCatchingUp(follower, context.nowMs());

@@ -27,6 +27,11 @@ public interface ClusterMetadata {
         return false;
     }
 
+    /** Returns whether a reassignment is adding a broker to the replicas of a partition. */
+    default boolean isAdding(TopicIdPartition partition, int brokerId) {
+        return false;
+    }
+
     /**
      * Returns whether this broker has had no response from the controllers for so long that they may have fenced it
      * and elected other leaders for its partitions.

@@ -13,11 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param partitionEpoch increases with each change
  * @param replicas all assigned brokers, including those that are being added or removed
  * @param isr the committed ISR, a subset of the replicas
- * @param adding the replicas that a reassignment adds
  * @param mirroring null unless the partition is or was copied from another cluster
  */
 public record PartitionRegistration(int leader, int leaderEpoch, int partitionEpoch, BrokerIds replicas,
-        BrokerIds isr, BrokerIds adding, @Nullable Mirroring mirroring) {
+        BrokerIds isr, @Nullable Mirroring mirroring) {
     public PartitionRegistration {
         if (leaderEpoch < 0 || partitionEpoch < 0)
             throw new IllegalArgumentException("a negative epoch");
@@ -25,21 +24,20 @@ public record PartitionRegistration(int leader, int leaderEpoch, int partitionEp
             throw new IllegalArgumentException("ISR " + isr + " is not within the replicas " + replicas);
     }
 
-    /** Creates the registration of a partition that was never mirrored, and is not being reassigned. */
+    /** Creates the registration of a partition that was never mirrored. */
     public PartitionRegistration(int leader, int leaderEpoch, int partitionEpoch, BrokerIds replicas,
             BrokerIds isr) {
-        this(leader, leaderEpoch, partitionEpoch, replicas, isr, BrokerIds.NONE, null);
+        this(leader, leaderEpoch, partitionEpoch, replicas, isr, null);
     }
 
     public static PartitionRegistration of(PartitionImage image, @Nullable Mirroring mirroring) {
         return new PartitionRegistration(image.leader(), image.leaderEpoch(), image.partitionEpoch(),
-                image.replicas(), image.isr(), image.addingReplicas(), mirroring);
+                image.replicas(), image.isr(), mirroring);
     }
 
     /** Returns the registration after the controllers have accepted an ISR proposal. */
     public PartitionRegistration withIsr(BrokerIds newIsr, int newPartitionEpoch) {
-        return new PartitionRegistration(leader, leaderEpoch, newPartitionEpoch, replicas, newIsr, adding,
-                mirroring);
+        return new PartitionRegistration(leader, leaderEpoch, newPartitionEpoch, replicas, newIsr, mirroring);
     }
 
     /** Returns whether only a mirror appends to the partition. */

@@ -48,7 +48,8 @@ class CatchUpTest {
 
     @Test
     void writersDoNotWaitForAReassignment() {
-        it.leadWhileAdding(1);
+        it.adding.add(3);
+        it.lead(1, 1, 2);
         fallBehind();
         assertThat(writeAndCopy(4)).isEqualTo(40);
     }

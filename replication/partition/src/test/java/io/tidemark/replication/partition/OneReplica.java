@@ -96,6 +96,9 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     boolean isLeaderStale;
     boolean isLedByAnother;
 
+    /** Brokers that a reassignment adds. */
+    final Set<Integer> adding = new HashSet<>();
+
     /** Brokers that may be elected leader although they are down. */
     final Set<Integer> eligible = new HashSet<>();
     /** The partition epoch of the image that {@link #eligible} is from. */
@@ -266,6 +269,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     @Override
+    public boolean isAdding(TopicIdPartition partition, int brokerId) {
+        return adding.contains(brokerId);
+    }
+
+    @Override
     public boolean isEligible(TopicIdPartition partition, int brokerId) {
         return eligible.contains(brokerId);
     }
@@ -323,14 +331,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     /** Lets the replica lead a mirrored partition, with all replicas in sync. */
     public void lead(int leaderEpoch, Mirroring mirroring) {
         PartitionRegistration next = new PartitionRegistration(SELF, leaderEpoch, ++partitionEpoch,
-                BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3), BrokerIds.NONE, mirroring);
-        run(() -> partition.assign(next));
-    }
-
-    /** Lets the replica lead while a reassignment adds broker 3. */
-    void leadWhileAdding(int leaderEpoch) {
-        PartitionRegistration next = new PartitionRegistration(SELF, leaderEpoch, ++partitionEpoch,
-                BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2), BrokerIds.of(3), null);
+                BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3), mirroring);
         run(() -> partition.assign(next));
     }
 

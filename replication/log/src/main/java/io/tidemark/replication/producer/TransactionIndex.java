@@ -179,12 +179,15 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
             long count = count(file);
             ByteBuffer chunk = ByteBuffer.allocate(ENTRIES_PER_READ * ENTRY_BYTES);
             long previous = baseOffset - 1;
+            long stable = 0;
             for (long at = 0; at < count;) {
                 long read = readEntries(file, at, Math.min(ENTRIES_PER_READ, count - at), chunk);
                 for (int i = 0; i < read; i++) {
                     AbortedTransaction aborted = entry(chunk, i * ENTRY_BYTES);
-                    check(aborted, previous);
+                    check(aborted, previous, stable);
                     previous = aborted.lastOffset();
+                    if (aborted.lastStableOffset() > previous + 1)
+                        stable = Math.max(stable, aborted.lastStableOffset());
                 }
                 at += read;
             }
@@ -193,11 +196,12 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
         }
     }
 
-    private void check(AbortedTransaction aborted, long previousLastOffset) throws CorruptStateFileException {
-        if (aborted.producerId() < 0 || aborted.firstOffset() < 0
+    /** @param stable the highest last stable offset beyond its marker so far; no later transaction began before it */
+    private void check(AbortedTransaction aborted, long previousLastOffset, long stable)
+            throws CorruptStateFileException {
+        if (aborted.producerId() < 0 || aborted.firstOffset() < stable
                 || aborted.firstOffset() >= aborted.lastOffset()
-                || aborted.lastOffset() <= previousLastOffset
-                || aborted.lastStableOffset() > aborted.lastOffset() + 1)
+                || aborted.lastOffset() <= previousLastOffset)
             throw new CorruptStateFileException(path(), aborted + " cannot be in segment " + baseOffset
                     + " after a marker at " + previousLastOffset);
     }

@@ -170,6 +170,17 @@ class TransactionIndexTest {
         index.check();
     }
 
+    @Test
+    void aLastStableOffsetOfKafkasFollowerMayBeBeyondItsMarker() throws Exception {
+        append(1, 0, 5, 20);
+        append(2, 20, 25, 26);
+        index.check();
+
+        append(3, 19, 30, 31);
+        assertThatThrownBy(index::check).isInstanceOf(CorruptStateFileException.class)
+                .hasMessageContaining("firstOffset=19");
+    }
+
     private void damage(byte[] good, int at, int value, String what) throws Exception {
         byte[] damaged = good.clone();
         damaged[at] = (byte) value;

@@ -45,6 +45,9 @@ final class CopyInvariants {
     private long checkedStart;
     private int checkedEpoch = -1;
 
+    /** The end of the last gap that the copy's own cleaner has not made. */
+    private long copiedGapEnd;
+
     CopyInvariants(MirrorWorld world, MirrorSite site, int partition) {
         this.world = world;
         this.site = site;
@@ -78,8 +81,10 @@ final class CopyInvariants {
 
     void accepted(MirrorBounds bounds) {
         acceptedStart = Math.max(acceptedStart, bounds.getLogStartOffset());
-        if (bounds.hasTruncationOffset())
+        if (bounds.hasTruncationOffset()) {
             committed.tailMap(bounds.getTruncationOffset(), false).clear();
+            copiedGapEnd = 0;
+        }
     }
 
     // ---- at all times
@@ -135,6 +140,8 @@ final class CopyInvariants {
             throw failure("has a hole before " + batch);
         else if (batch.base() < sourceStart && sourceStart < batch.end())
             world.count(Situation.START_INSIDE_BATCH);
+        if (!committed.isEmpty() && batch.base() > committedEnd() && committedEnd() >= log.cleanedUpTo())
+            copiedGapEnd = batch.base();
         committed.put(batch.end(), batch);
         if (site.isReadOnly())
             world.count(Situation.COPIED_BATCH);
@@ -210,6 +217,8 @@ final class CopyInvariants {
     boolean hasValuesOf(PartitionLog source, CopyProgress progress) {
         PartitionLog log = Objects.requireNonNull(site.leaderLog(partition));
         long from = Math.max(log.logStartOffset(), source.logStartOffset());
+        if (copiedGapEnd > Math.max(log.logStartOffset(), progress.getGaps().getEndOffset()))
+            throw failure("does not report its gap before offset " + copiedGapEnd + ": " + progress);
         long to = source.lastStableOffset();
         boolean isEqual = log.lastStableOffset() >= to
                 && CommittedView.table(log, from, to).equals(CommittedView.table(source, from, to));

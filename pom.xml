@@ -654,7 +654,8 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs>
-                <arg>-Xlint:all,-processing,-classfile</arg>
+                <!-- The manifest of deploy/app names jars that lie beside it only in the distribution, hence -path. -->
+                <arg>-Xlint:all,-processing,-classfile,-path</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

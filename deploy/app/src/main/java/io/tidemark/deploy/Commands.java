@@ -40,7 +40,7 @@ import picocli.CommandLine;
 
 /**
  * The commands of the program. A new one is a class annotated with {@link CommandLine.Command}, and one line in
- * a method below {@link #byName}.
+ * {@link #byName}.
  */
 final class Commands {
     private Commands() {}
@@ -48,12 +48,6 @@ final class Commands {
     /** Returns the commands by the names of their annotations, in the order in which the help shows them. */
     static SequencedMap<String, Class<?>> byName() {
         SequencedMap<String, Class<?>> commands = new LinkedHashMap<>();
-        addForClusters(commands);
-        addForNodes(commands);
-        return commands;
-    }
-
-    private static void addForClusters(SequencedMap<String, Class<?>> commands) {
         commands.put("cluster", ClusterCommand.class);
         commands.put("explain", ExplainCommand.class);
         commands.put("topics", TopicsCommand.class);
@@ -79,9 +73,6 @@ final class Commands {
         commands.put("perf", PerfCommand.class);
         commands.put("verify", VerifyCommand.class);
         commands.put("users", UsersCommand.class);
-    }
-
-    private static void addForNodes(SequencedMap<String, Class<?>> commands) {
         commands.put("security", SecurityCommand.class);
         commands.put("node", NodeCommand.class);
         commands.put("adopt", AdoptCommand.class);
@@ -92,6 +83,7 @@ final class Commands {
         commands.put("completion", CompletionCommand.class);
         commands.put("names", NamesCommand.class);
         commands.put("training-run", TrainingRunCommand.class);
+        return commands;
     }
 
     /**

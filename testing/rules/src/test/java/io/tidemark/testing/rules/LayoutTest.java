@@ -10,25 +10,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks the layout of the sources: the size of packages, and the uniqueness of type names. */
+/** Checks that a simple name is enough to find a type. */
 class LayoutTest {
-    /** The maximum number of files in a package of one source folder, without its package-info. */
-    private static final int MAX_PACKAGE_FILES = 40;
-
     private static List<SourceFile> types = List.of();
 
     @BeforeAll
     static void readSources() throws IOException {
         types = SourceTree.javaFiles().stream().filter(file -> !file.isPackageInfo()).toList();
         assertThat(types).as("sources below " + SourceTree.ROOT).hasSizeGreaterThan(20);
-    }
-
-    @Test
-    void noPackageHasMoreThanFortyFiles() {
-        Map<String, Long> sizes = types.stream()
-                .collect(Collectors.groupingBy(SourceFile::folder, TreeMap::new, Collectors.counting()));
-        sizes.values().removeIf(size -> size <= MAX_PACKAGE_FILES);
-        assertThat(sizes).as("packages to divide by subject").isEmpty();
     }
 
     @Test

@@ -1,38 +1,37 @@
 package io.tidemark.testing.rules;
 
 /**
- * The length of a file or a method.
+ * The size of a package, a file or a method, and the size from which it deserves a second look.
  *
- * @param name a file's path, or a path, '#' and a method's signature
- * @param lines the number of lines
+ * @param name a path, or a path, '#' and a method's signature
  */
-record Size(String name, int lines) {
+record Size(String name, int value, int guideline, String unit) {
+    private static final int PACKAGE_FILES = 40;
     private static final int FILE_LINES = 500;
-    private static final int METHOD_TARGET_LINES = 30;
-    private static final int METHOD_LINES = 60;
+    private static final int METHOD_LINES = 30;
+    private static final int TEST_METHOD_LINES = 60;
 
-    boolean isMethod() {
-        return name.indexOf('#') >= 0;
+    static Size ofPackage(String folder, int files) {
+        return new Size(folder, files, PACKAGE_FILES, "files");
     }
 
-    private boolean isMain() {
-        return SourceFile.isProduct(name);
+    static Size ofFile(SourceFile file) {
+        return new Size(file.path(), file.lineCount(), FILE_LINES, "lines");
     }
 
-    /** The limit above which the ratchet must list it. Test methods may be longer. */
-    int limit() {
-        if (!isMethod())
-            return FILE_LINES;
-        return isMain() ? METHOD_TARGET_LINES : METHOD_LINES;
+    static Size ofMethod(SourceFile file, String signature, int lines) {
+        return new Size(file.path() + "#" + signature, lines,
+                file.isMain() ? METHOD_LINES : TEST_METHOD_LINES,
+                "lines");
     }
 
-    /** The limit that no exception can exceed. */
-    int hardLimit() {
-        return isMethod() && isMain() ? METHOD_LINES : Integer.MAX_VALUE;
+    /** The size as a multiple of the guideline. */
+    double ratio() {
+        return (double) value / guideline;
     }
 
     @Override
     public String toString() {
-        return lines + " " + name;
+        return "%d %s, above %d: %s".formatted(value, unit, guideline, name);
     }
 }

@@ -23,7 +23,7 @@ final class Sizes extends TreeScanner<Void, Void> {
     /** Returns the size of the file and of each method in it. */
     static List<Size> of(ParsedSource source) {
         Sizes sizes = new Sizes(source);
-        sizes.found.add(new Size(source.file().path(), source.file().lineCount()));
+        sizes.found.add(Size.ofFile(source.file()));
         sizes.scan(source.unit(), null);
         return sizes.found;
     }
@@ -41,7 +41,7 @@ final class Sizes extends TreeScanner<Void, Void> {
         if (tree.getBody() != null) {
             int first = source.file().lineAt(firstLineStart(tree));
             int last = source.file().lineAt(source.end(tree));
-            found.add(new Size(source.file().path() + "#" + nameOf(tree), last - first + 1));
+            found.add(Size.ofMethod(source.file(), nameOf(tree), last - first + 1));
         }
         return super.visitMethod(tree, null);
     }

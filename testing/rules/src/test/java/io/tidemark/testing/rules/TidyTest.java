@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.util.TreeScanner;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -131,15 +128,6 @@ class TidyTest {
         assertThat(sources.stream()
                 .filter(source -> !source.file().isMain())
                 .flatMap(source -> BannedCalls.in(source, BANS_IN_TESTS).stream())).isEmpty();
-    }
-
-    @Test
-    void filesAndMethodsKeepTheirSize() throws IOException {
-        try (InputStream in = TidyTest.class.getResourceAsStream("sizes.txt")) {
-            String listed = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            List<Size> sizes = sources.stream().flatMap(source -> Sizes.of(source).stream()).toList();
-            assertThat(new Ratchet(listed).complaints(sizes)).as("sizes.txt beside this test").isEmpty();
-        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.tidemark.broker.console;
 
 import io.tidemark.broker.authentication.ListenerAuthentication;
+import io.tidemark.broker.console.link.DelegationHandler;
 import io.tidemark.broker.console.link.LinkEnvironment;
 import io.tidemark.broker.console.login.ConsoleLogins;
 import io.tidemark.broker.console.login.OidcFlow;
@@ -15,6 +16,7 @@ import io.tidemark.broker.http.HttpEndpoint;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.http.RequestLogin;
+import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.sasl.SaslMechanism;
@@ -40,6 +42,11 @@ public final class ConsoleService implements BrokerService {
     public ConsoleService(LinkEnvironment node, long heapBytes) {
         this.node = node;
         this.heapBytes = heapBytes;
+    }
+
+    @Override
+    public List<NodeOperation<?>> operations() {
+        return List.of(DelegationHandler.operation(node));
     }
 
     /** Returns the console's pages, unless it is switched off. */

@@ -13,6 +13,7 @@ import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.api.TopicRights;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AclValidation;
 import io.tidemark.common.access.Authorizer;
@@ -20,6 +21,7 @@ import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.access.StandardAuthorizer;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.status.NodeStatusApi;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,13 +65,15 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
     }
 
     @Override
-    public NodeStatusHandler guard(NodeStatusHandler handler) {
-        return guarded(handler);
+    public NodeStatusHandler guard(NodeOperations operations) {
+        GuardedOperations guarded = guarded(operations);
+        return (connection, request, responder) -> guarded.run(connection,
+                guarded.admit(access(connection, NodeStatusApi.NAME), request), responder,
+                response -> responder.respond(response.get()));
     }
 
-    final GuardedNodeStatus guarded(NodeStatusHandler handler) {
-        return new GuardedNodeStatus(handler, connection -> access(connection, GuardedNodeStatus.NAME),
-                images, audit);
+    final GuardedOperations guarded(NodeOperations operations) {
+        return new GuardedOperations(operations, images, audit);
     }
 
     @Override
@@ -153,7 +157,7 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
         return access(request.connection(), ApiKeys.forId(request.header().requestApiKey()).name);
     }
 
-    private ClientAccess access(ClientConnection connection, String request) {
+    final ClientAccess access(ClientConnection connection, String request) {
         ClientAccess client = access(connection, _ -> {});
         return new ClientAccess(client.principal(), client.host(), client.authorizer(), newest,
                 missing -> refused(connection, client, request, missing));

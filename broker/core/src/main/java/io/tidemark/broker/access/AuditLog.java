@@ -7,6 +7,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.text.Printable;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,6 @@ final class AuditLog {
     static final String LOGGER = "io.tidemark.audit";
 
     static final int REPEAT_S = 60;
-    private static final int REPEAT_DELEGATION_S = 3_600;
 
     /** The most different refusals that are counted apart; further ones are only counted together. */
     static final int MAX_APART = 1_000;
@@ -43,7 +43,7 @@ final class AuditLog {
     private final LogLimiter<Refusal> limiter;
     private final Clock clock;
     private final long startMs;
-    /** The last period in which each line about a read or a delegation was logged. */
+    /** The last period in which each line about a repeated event was logged. */
     private final Map<String, Long> periods = new ConcurrentHashMap<>();
 
     AuditLog(Clock clock) {
@@ -75,24 +75,18 @@ final class AuditLog {
         });
     }
 
-    /** Logs that a client searches a topic, once per period. */
-    void read(ClientAccess client, String topic) {
-        oncePerPeriod(client, "Search reads topic " + topic, REPEAT_S);
-    }
-
-    /** Logs that a broker acts for a user of its console, which opens many connections, once per hour. */
-    void delegated(ClientAccess broker, String request, String user) {
-        oncePerPeriod(broker, request + " acts for " + user, REPEAT_DELEGATION_S);
-    }
-
-    /** Many different events cause more lines, never fewer. */
-    private void oncePerPeriod(ClientAccess client, String event, int lengthS) {
-        String line = Printable.of(actor(client.principal(), client.host()) + ": " + event,
-                MAX_REFUSAL_CHARS);
-        Long period = (clock.monotonicMs() - startMs) / TimeUnit.SECONDS.toMillis(lengthS);
+    /** Logs an event, unless the client has caused the same one in this period. Many different events cause more lines. */
+    void did(ClientAccess client, String event, Duration period) {
+        String line = actor(client.principal(), client.host()) + ": " + event;
+        if (period.isZero()) {
+            changes.accept(Printable.of(line));
+            return;
+        }
+        line = Printable.of(line, MAX_REFUSAL_CHARS);
+        Long current = (clock.monotonicMs() - startMs) / period.toMillis();
         if (periods.size() >= MAX_APART)
             periods.clear();
-        if (!period.equals(periods.put(line, period)))
+        if (!current.equals(periods.put(line, current)))
             changes.accept(line);
     }
 

@@ -5,6 +5,7 @@ import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.api.TopicRights;
+import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.Authorizer;
@@ -55,8 +56,8 @@ public interface Authorization extends RequestFilter {
         return Optional.empty();
     }
 
-    /** Returns a handler that tells clients only what they may know. */
-    NodeStatusHandler guard(NodeStatusHandler handler);
+    /** Returns a handler that applies the rules of the operations. */
+    NodeStatusHandler guard(NodeOperations operations);
 
     /** Returns a forwarding that writes the topics which are created through it to the audit log. */
     Forwarding audited(Forwarding forwarding);

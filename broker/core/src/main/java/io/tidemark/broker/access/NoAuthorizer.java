@@ -6,6 +6,7 @@ import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.api.TopicRights;
+import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import java.net.InetAddress;
@@ -25,8 +26,8 @@ public final class NoAuthorizer implements Authorization {
     }
 
     @Override
-    public NodeStatusHandler guard(NodeStatusHandler handler) {
-        return handler;
+    public NodeStatusHandler guard(NodeOperations operations) {
+        return operations;
     }
 
     @Override

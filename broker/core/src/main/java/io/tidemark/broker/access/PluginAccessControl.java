@@ -1,7 +1,7 @@
 package io.tidemark.broker.access;
 
 import io.netty.util.AttributeKey;
-import io.tidemark.broker.access.GuardedNodeStatus.PermittedStatus;
+import io.tidemark.broker.access.GuardedOperations.Admission;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
@@ -12,9 +12,11 @@ import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.api.TopicRights;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.NodeStatusApi;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -108,18 +110,19 @@ final class PluginAccessControl extends AccessControl {
     }
 
     @Override
-    public NodeStatusHandler guard(NodeStatusHandler handler) {
-        GuardedNodeStatus guarded = guarded(handler);
+    public NodeStatusHandler guard(NodeOperations operations) {
+        GuardedOperations guarded = guarded(operations);
         return (connection, request, responder) -> {
+            Shard shard = connection.shard();
             RequestContext context = context(connection,
-                    new RequestHeader(ApiKeys.DESCRIBE_CLUSTER, (short) 0, GuardedNodeStatus.NAME, 0));
-            Supplier<PermittedStatus> rule = () -> guarded.admit(connection, request);
-            plugin.evaluate(connection.shard(), context, rule, connection.hold(responder, decision -> {
-                PermittedStatus permitted = decision.orElseGet(rule);
-                handler.handle(connection, permitted.request(),
-                        new PluginResponder<>(plugin, connection.shard(), context, responder,
-                                permitted::complete));
-            }));
+                    new RequestHeader(ApiKeys.DESCRIBE_CLUSTER, (short) 0, NodeStatusApi.NAME, 0));
+            Consumer<Supplier<ApiMessage>> respond = response -> shard.dispatch(
+                    () -> plugin.evaluate(shard, context, response,
+                            built -> built.ifPresentOrElse(responder::respond, responder::closeConnection)),
+                    responder::closeConnection);
+            Supplier<Admission> rule = () -> guarded.admit(access(connection, NodeStatusApi.NAME), request);
+            plugin.evaluate(shard, context, rule, connection.hold(responder,
+                    decision -> guarded.run(connection, decision.orElseGet(rule), responder, respond)));
         };
     }
 

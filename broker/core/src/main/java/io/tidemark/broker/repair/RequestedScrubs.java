@@ -1,10 +1,15 @@
 package io.tidemark.broker.repair;
 
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ScrubRequest;
 import io.tidemark.common.status.ScrubStatus;
 import io.tidemark.replication.repair.ScrubProgress;
@@ -15,12 +20,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The scrubs that operators have requested. They read as fast as the disks allow, so one that nobody asks about any
- * more is cancelled. Owned by one shard, except {@link #progress}, which any thread may call.
+ * more is cancelled. Owned by one shard, except its operation, which any thread may call.
  */
 public final class RequestedScrubs {
     /** The most scrubs that are known at once, including those that have ended. */
@@ -46,6 +54,7 @@ public final class RequestedScrubs {
     private final Clock clock;
     private final ReplicaHost replicas;
     private final Map<Long, Scrub> scrubs = new HashMap<>();
+    private final AtomicLong auditedId = new AtomicLong(Long.MIN_VALUE);
 
     public RequestedScrubs(Shard shard, Clock clock, ReplicaHost replicas) {
         this.shard = shard;
@@ -53,12 +62,35 @@ public final class RequestedScrubs {
         this.replicas = replicas;
     }
 
+    /** Returns the operation of {@code tidemark log scrub}, which needs ClusterAction or Alter beside Describe. */
+    public NodeOperation<ScrubRequest> operation() {
+        AccessRight describe = AccessRight.onCluster(AclOperation.DESCRIBE);
+        return new NodeOperation<>(NodeStatusRequest::hasScrub, NodeStatusRequest::getScrub,
+                (_, client) -> client.mayOnCluster(AclOperation.CLUSTER_ACTION) ? List.of(describe)
+                        : List.of(AccessRight.onCluster(AclOperation.ALTER), describe),
+                OperationAudit.each(this::auditEvents), call -> progress(call.arguments(), status -> {
+                    if (status == null) {
+                        call.closeConnection();
+                        return;
+                    }
+                    call.result().setScrub(status);
+                    call.complete();
+                }));
+    }
+
+    /** A client repeats its request until the scrub ends; only the first one is logged. */
+    private Stream<String> auditEvents(ScrubRequest scrub) {
+        return auditedId.getAndSet(scrub.getId()) == scrub.getId() ? Stream.empty()
+                : Stream.of(NodeStatusApi.NAME
+                        + " scrubs " + (scrub.getTopicsCount() == 0 ? "all topics" : scrub.getTopicsList()));
+    }
+
     /**
      * Starts a scrub if it is new, and returns its progress.
      *
      * @param callback receives the progress, on any thread; null if the node is overloaded or has stopped
      */
-    public void progress(ScrubRequest request, Consumer<@Nullable ScrubStatus> callback) {
+    void progress(ScrubRequest request, Consumer<@Nullable ScrubStatus> callback) {
         shard.dispatch(() -> {
             Scrub known = scrubs.get(request.getId());
             if (known != null)

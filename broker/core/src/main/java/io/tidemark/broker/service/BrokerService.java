@@ -1,10 +1,9 @@
 package io.tidemark.broker.service;
 
 import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 
 /**
@@ -14,6 +13,11 @@ import java.util.List;
 public interface BrokerService {
     /** Returns new handlers of the requests that this service is responsible for. */
     default List<ApiHandler<?, ?>> handlers() {
+        return List.of();
+    }
+
+    /** Returns the operations that this service adds to Kafka's protocol. Called once. */
+    default List<NodeOperation<?>> operations() {
         return List.of();
     }
 
@@ -29,15 +33,6 @@ public interface BrokerService {
     /** Returns the sources of this service's metrics. */
     default List<MetricSource> metrics() {
         return List.of();
-    }
-
-    /**
-     * Adds to the node's status what a request asks of this service.
-     *
-     * @param done must be called once, on any thread
-     */
-    default void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        done.run();
     }
 
     /** Ends the service. Called by the thread that runs the node, after the last request; may block for seconds. */

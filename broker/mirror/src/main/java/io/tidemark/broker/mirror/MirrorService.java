@@ -5,6 +5,9 @@ import io.tidemark.broker.mirror.client.SourceClients;
 import io.tidemark.broker.mirror.copy.MirrorCopies;
 import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.mirror.sync.MirrorSynchronizer;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -13,7 +16,6 @@ import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -73,16 +75,24 @@ public final class MirrorService implements BrokerService {
     }
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        if (!request.hasMirror()) {
-            done.run();
-            return;
-        }
+    public List<NodeOperation<?>> operations() {
+        return List.of(
+                new NodeOperation<>(request -> request.getMirror().hasDescribe(),
+                        NodeStatusRequest::getMirror,
+                        MirrorAccess.toDescribe(broker.images()), OperationAudit.none(), this::handle),
+                new NodeOperation<>(request -> request.hasMirror() && !request.getMirror().hasDescribe(),
+                        NodeStatusRequest::getMirror, MirrorAccess.toOperate(),
+                        OperationAudit.each(
+                                request -> MirrorAccess.auditLines(request, broker.images().get().topics())),
+                        this::handle));
+    }
+
+    private void handle(OperationCall<MirrorRequest> call) {
         Consumer<MirrorResponse> respond = result -> {
-            response.setMirror(result);
-            done.run();
+            call.result().setMirror(result);
+            call.complete();
         };
-        MirrorRequest wanted = request.getMirror();
+        MirrorRequest wanted = call.arguments();
         if (wanted.hasDescribe() && wanted.getName().isEmpty()
                 && broker.images().get().mirrors().all().isEmpty())
             respond.accept(MirrorResponse.getDefaultInstance());

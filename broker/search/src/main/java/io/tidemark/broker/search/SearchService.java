@@ -1,19 +1,30 @@
 package io.tidemark.broker.search;
 
-import io.tidemark.broker.api.NodeStatusHandler;
+import io.tidemark.broker.api.ClientAccess;
+import io.tidemark.broker.net.ClientConnection;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
+import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScanResponse;
-import io.tidemark.common.wire.NodeStatusBody;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,45 +40,66 @@ public final class SearchService implements BrokerService {
     private static final int MIN_BATCH_BYTES = 4 << 20;
     private static final int MAX_BATCH_BYTES = 24 << 20;
     private static final int CLOSE_TIMEOUT_MS = 2_000;
+    private static final Duration AUDIT_PERIOD = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(SearchService.class);
 
     private final BrokerContext broker;
     private final ValueSchemas schemas;
+    private final RequestQuotas quotas;
     private final BoundedPool pool;
     private final int maxBatchBytes;
 
-    public SearchService(BrokerContext broker, ValueSchemas schemas, FaultHandler faults, long heapBytes) {
+    public SearchService(BrokerContext broker, ValueSchemas schemas, RequestQuotas quotas,
+            FaultHandler faults, long heapBytes) {
         this.broker = broker;
         this.schemas = schemas;
+        this.quotas = quotas;
         int threads = (int) Math.max(1, Math.min(broker.replicas().shards().size() / SHARDS_PER_THREAD,
                 heapBytes / HEAP_BYTES_PER_THREAD));
         pool = new BoundedPool("search", threads, MAX_WAITING_STEPS * threads, faults);
         maxBatchBytes = Math.clamp(heapBytes / BATCH_ONE_IN / threads, MIN_BATCH_BYTES, MAX_BATCH_BYTES);
     }
 
-    /** Returns a handler that serves scans, and passes on the other requests. */
-    public NodeStatusHandler before(NodeStatusHandler next, RequestQuotas quotas) {
-        return (connection, request, responder) -> {
-            if (!request.hasScan()) {
-                next.handle(connection, request, responder);
-                return;
-            }
-            // One step of a connection at a time, which bounds the responses that it does not read.
-            Consumer<ScanResponse> respond = connection.hold(responder, scan -> responder
-                    .respond(new NodeStatusBody(NodeStatusResponse.newBuilder().setScan(scan).build())));
-            try {
-                pool.execute(() -> {
-                    ScanResponse response = step(request.getScan(), connection.principal(), quotas);
-                    connection.shard().dispatch(() -> respond.accept(response), () -> {});
-                });
-            } catch (RejectedExecutionException _) {
-                connection.shard()
-                        .execute(() -> respond.accept(delayed("its leader is busy with other searches")));
-            }
-        };
+    @Override
+    public List<NodeOperation<?>> operations() {
+        return List.of(
+                new NodeOperation<>(NodeStatusRequest::hasScan, NodeStatusRequest::getScan, new ScanRule(),
+                        OperationAudit.oncePer(AUDIT_PERIOD, scan -> "Search reads topic " + scan.getTopic()),
+                        this::scan));
     }
 
-    private ScanResponse step(ScanRequest request, KafkaPrincipal user, RequestQuotas quotas) {
+    private static final class ScanRule implements OperationRule<ScanRequest> {
+        @Override
+        public List<AccessRight> requiredRights(ScanRequest scan, ClientAccess client) {
+            return List.of(new AccessRight(AclOperation.READ, ResourceType.TOPIC, scan.getTopic()));
+        }
+
+        /** Records stay as they are, even if they name other topics. */
+        @Override
+        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
+            return result;
+        }
+    }
+
+    /** Runs one step of a connection at a time, which bounds the responses that it does not read. */
+    private void scan(OperationCall<ScanRequest> call) {
+        ClientConnection connection = call.connection();
+        Consumer<ScanResponse> respond = connection.hold(call, scan -> {
+            call.result().setScan(scan);
+            call.complete();
+        });
+        try {
+            pool.execute(() -> {
+                ScanResponse response = step(call.arguments(), connection.principal());
+                connection.shard().dispatch(() -> respond.accept(response), () -> {});
+            });
+        } catch (RejectedExecutionException _) {
+            connection.shard()
+                    .execute(() -> respond.accept(delayed("its leader is busy with other searches")));
+        }
+    }
+
+    private ScanResponse step(ScanRequest request, KafkaPrincipal user) {
         // The right was checked for the name, so the id must not select another topic.
         TopicImage topic = broker.images().get().topics().topic(request.getTopic());
         if (topic == null || !topic.id().toString().equals(request.getTopicId()))

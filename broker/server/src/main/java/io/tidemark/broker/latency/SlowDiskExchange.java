@@ -3,11 +3,13 @@ package io.tidemark.broker.latency;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.status.SlowDisks;
 import io.tidemark.controller.call.ControllerCalls;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * Adds the slow disks of all nodes to the status. A broker tells the voters of its own while it has any, and asks them
@@ -64,15 +67,13 @@ public final class SlowDiskExchange implements BrokerService {
     }
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        if (!request.getIncludeCluster()) {
-            done.run();
-            return;
-        }
-        shard.dispatch(() -> exchange(disks -> {
-            response.addAllSlowDisks(disks);
-            done.run();
-        }), done);
+    public List<NodeOperation<?>> operations() {
+        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
+                OperationRule.onCluster(AclOperation.DESCRIBE),
+                OperationAudit.none(), call -> shard.dispatch(() -> exchange(disks -> {
+                    call.result().addAllSlowDisks(disks);
+                    call.complete();
+                }), call::complete)));
     }
 
     private void exchange(Consumer<List<SlowDisk>> done) {

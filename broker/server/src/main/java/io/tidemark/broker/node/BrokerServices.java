@@ -2,7 +2,6 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.access.BrokerRecognition;
-import io.tidemark.broker.access.DelegationHandler;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.api.TopicCreator;
@@ -16,6 +15,8 @@ import io.tidemark.broker.mirror.MirrorService;
 import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.admission.ConnectionLimits;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.broker.registry.RegistryService;
 import io.tidemark.broker.search.SearchService;
 import io.tidemark.broker.service.BrokerContext;
@@ -32,6 +33,7 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.FaultHandler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,7 +52,6 @@ final class BrokerServices {
     private final QuotaService quotas;
     private final RegistryService registry;
     private final ConsoleService console;
-    private final SearchService search;
     private final List<BrokerService> services = new ArrayList<>();
 
     /**
@@ -64,56 +65,39 @@ final class BrokerServices {
         replicas = new ReplicaService(context);
         authorization = Authorization.of(context.config(), context.plugins().authorizer(), context.images(),
                 context.environment().clock());
+        FaultHandler faults = context.environment().faults();
         BrokerContext broker = brokerContext();
         ShareService share = new ShareService(broker);
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
-        registry = new RegistryService(broker, context.environment().faults(), heapBytes);
-        List<BrokerService> features = features(broker, share, transactions, mirrors, network, slowDisks);
-        search = new SearchService(broker, registry.values(), context.environment().faults(), heapBytes);
+        registry = new RegistryService(broker, faults, heapBytes);
         console = new ConsoleService(context.consoleLinks(), heapBytes);
         quotas = new QuotaService(context, network.addressQuotas());
-        status = new StatusService(context, replicas,
-                new ThrottleStatus(quotas.requests(), network.addressQuotas()),
-                features, isStopping);
+        status = new StatusService(context, replicas, isStopping);
         // Deltas are applied in this order, and services are closed in the reverse one. The replicas must be first:
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
-        services.add(replicas);
-        services.addAll(features);
-        services.addAll(recoverySettings());
-        Collections.addAll(services, status, quotas, new DiskService(context, replicas.host()),
-                new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
-                new RecordService(broker, transactions.verifier(), registry.validation()),
-                clusterService(broker),
-                new TlsService(context), new TelemetryService(broker, context.environment().faults()),
-                configPublisher(network::limit), context.plugins(), search, console);
-    }
-
-    /** Returns the services that add to the node's status. */
-    private List<BrokerService> features(BrokerContext broker, ShareService share,
-            TransactionService transactions, MirrorController mirrors, ClientNetwork network,
-            BrokerService slowDisks) {
-        return List.of(new CoordinatorService(broker), share, groups, transactions,
-                new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
-                registry, new HostedLogService(replicas.host(), context.images()),
+        Collections.addAll(services, replicas, new CoordinatorService(broker), share, groups, transactions,
+                new MirrorService(broker, groups.coordinators(), mirrors, faults), registry,
+                new HostedLogService(replicas.host(), context.images()),
                 new BackpressureService(replicas.host()),
                 new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),
-                new ClientsService(broker, network, context.environment().faults()),
-                memory(broker, heapBytes), slowDisks);
-    }
-
-    private static BrokerService memory(BrokerContext broker, long heapBytes) {
-        return new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock());
-    }
-
-    private BrokerService clusterService(BrokerContext broker) {
-        return new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
-                context.environment().logLevels());
-    }
-
-    private BrokerService configPublisher(Consumer<ConnectionLimits> network) {
-        return new DynamicConfigPublisher(context.metadataShard(), context.io(),
-                () -> context.images().settings().broker(), this::apply, network);
+                new ClientsService(broker, network, faults),
+                new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()),
+                slowDisks);
+        services.addAll(recoverySettings());
+        Collections.addAll(services, status, quotas,
+                new ThrottleStatus(quotas.requests(), network.addressQuotas()),
+                new DiskService(context, replicas.host()),
+                new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
+                new RecordService(broker, transactions.verifier(), registry.validation()),
+                new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
+                        context.environment().logLevels()),
+                new TlsService(context), new TelemetryService(broker, faults),
+                new DynamicConfigPublisher(context.metadataShard(), context.io(),
+                        () -> context.images().settings().broker(), this::apply, network::limit),
+                context.plugins(),
+                new SearchService(broker, registry.values(), quotas.requests(), faults, heapBytes),
+                console);
     }
 
     private List<StoredRecoverySetting> recoverySettings() {
@@ -183,10 +167,13 @@ final class BrokerServices {
         return new ApiRouter(context.config().nodeId(),
                 services.stream().flatMap(each -> each.handlers().stream()).toList(),
                 filters,
-                authorization.guard(new DelegationHandler(context.config(), context.images(),
-                        search.before((_, request, responder) -> status.handle(request, responder),
-                                quotas.requests()))),
+                authorization.guard(new NodeOperations(status::ownStatus, operations())),
                 context.images());
+    }
+
+    /** Returns the operations of all services. Called once. */
+    List<NodeOperation<?>> operations() {
+        return services.stream().flatMap(each -> each.operations().stream()).toList();
     }
 
     /** Returns the sources of all services' metrics. */
@@ -196,7 +183,7 @@ final class BrokerServices {
 
     /** Returns one sentence for each reason why the broker is not ready. */
     List<String> notReadyBecause() {
-        return status.notReadyBecause();
+        return status.ownStatus().getNotReadyBecauseList();
     }
 
     void close() throws InterruptedException {

@@ -1,5 +1,8 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metrics.MetricFamily;
@@ -14,11 +17,11 @@ import io.tidemark.common.port.StateKind;
 import io.tidemark.common.status.BudgetUse;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,12 +135,15 @@ final class MemoryService implements BrokerService {
     }
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        if (request.getIncludeCluster())
-            budgets.forEach(each -> response.addBudgets(BudgetUse.newBuilder()
-                    .setDescription(each.kind.description()).setKey(each.key())
-                    .setUsedBytes(each.budget.usedBytes()).setLimitBytes(each.budget.limitBytes())
-                    .setRefusing(each.isRefusing(clock.monotonicNanos()))));
-        done.run();
+    public List<NodeOperation<?>> operations() {
+        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
+                OperationRule.onCluster(AclOperation.DESCRIBE),
+                OperationAudit.none(), call -> {
+                    budgets.forEach(each -> call.result().addBudgets(BudgetUse.newBuilder()
+                            .setDescription(each.kind.description()).setKey(each.key())
+                            .setUsedBytes(each.budget.usedBytes()).setLimitBytes(each.budget.limitBytes())
+                            .setRefusing(each.isRefusing(clock.monotonicNanos()))));
+                    call.complete();
+                }));
     }
 }

@@ -1,6 +1,11 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.operation.NamedTopicsRule;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.service.BrokerService;
@@ -15,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** Adds the partitions that hold writers back to their leader's status. Safe on any thread. */
 public record BackpressureService(ReplicaHost replicas) implements BrokerService {
@@ -23,21 +29,40 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
     private static final int SLOW_FACTOR = 4;
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        if (!request.getIncludeCluster()) {
-            done.run();
-            return;
+    public List<NodeOperation<?>> operations() {
+        return List.of(
+                new NodeOperation<>(NodeStatusRequest::getIncludeCluster, NodeStatusRequest::getTopicsList,
+                        new WritersRule(), OperationAudit.none(), this::list));
+    }
+
+    /** A writer is named only to those who may list clients. */
+    private static final class WritersRule extends NamedTopicsRule {
+        WritersRule() {
+            super(AclOperation.DESCRIBE);
         }
-        Set<String> topics = Set.copyOf(request.getTopicsList());
+
+        @Override
+        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
+            NodeStatusResponse.Builder rest = visible.of(result).toBuilder();
+            if (rest.getHeldBackPartitionsCount() > 0
+                    && !visible.client().mayOnCluster(AclOperation.DESCRIBE_CONFIGS))
+                rest.getHeldBackPartitionsBuilderList()
+                        .forEach(HeldBackPartition.Builder::clearHeaviestWriter);
+            return rest.build();
+        }
+    }
+
+    private void list(OperationCall<List<String>> call) {
+        Set<String> topics = Set.copyOf(call.arguments());
         FanOut.<ShardReplicas, List<HeldBackPartition>>run(replicas.shards(),
                 (shard, found) -> shard.shard().dispatch(() -> found.accept(read(shard, topics)),
                         () -> found.accept(List.of())),
                 all -> {
-                    response.addAllHeldBackPartitions(all.stream().flatMap(List::stream)
+                    call.result().addAllHeldBackPartitions(all.stream().flatMap(List::stream)
                             .sorted(Comparator.comparingLong(HeldBackPartition::getUnreplicatedBytes)
                                     .reversed())
                             .limit(NodeStatusApi.MAX_PARTITIONS).toList());
-                    done.run();
+                    call.complete();
                 });
     }
 

@@ -1,12 +1,19 @@
 package io.tidemark.broker.status;
 
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.activity.ShardClients;
 import io.tidemark.broker.net.activity.TopicUses;
 import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
+import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.common.metrics.ValuesUnavailableException;
@@ -19,13 +26,17 @@ import io.tidemark.common.status.ClientsResponse;
 import io.tidemark.common.status.ConnectionStatus;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.RefusedRequest;
 import io.tidemark.common.status.TopicClient;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Adds this broker's connections, or the clients of a topic, to its status. Reads the shards from a thread of its own. */
 public final class ClientsService implements BrokerService {
@@ -52,34 +63,63 @@ public final class ClientsService implements BrokerService {
     private final BrokerContext broker;
     private final ClientNetwork network;
     private final BoundedPool pool;
+    private final long startedMs;
 
     public ClientsService(BrokerContext broker, ClientNetwork network, FaultHandler faults) {
         this.broker = broker;
         this.network = network;
         pool = new BoundedPool("clients", 1, MAX_WAITING_REQUESTS, faults);
+        startedMs = broker.clock().monotonicMs();
     }
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        try {
-            if (request.hasClients())
-                pool.execute(() -> add(request.getClients(), response, done));
-            else
-                done.run();
-        } catch (RejectedExecutionException _) {
-            done.run();
+    public List<NodeOperation<?>> operations() {
+        return List.of(new NodeOperation<>(NodeStatusRequest::hasClients, NodeStatusRequest::getClients,
+                new ClientsRule(), OperationAudit.none(), call -> {
+                    try {
+                        pool.execute(() -> list(call));
+                    } catch (RejectedExecutionException _) {
+                        call.complete();
+                    }
+                }));
+    }
+
+    /** Names of clients need DescribeConfigs, as they do in quotas. */
+    private static final class ClientsRule implements OperationRule<ClientsRequest> {
+        @Override
+        public List<AccessRight> requiredRights(ClientsRequest request, ClientAccess client) {
+            AccessRight onCluster = AccessRight.onCluster(AclOperation.DESCRIBE);
+            AccessRight onQuotas = AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS);
+            return request.getTopic().isEmpty() ? List.of(onCluster, onQuotas) : List.of(onCluster,
+                    new AccessRight(AclOperation.DESCRIBE, ResourceType.TOPIC, request.getTopic()), onQuotas);
+        }
+
+        /** Clients choose their other texts, and could probe for topics if those were withheld. */
+        @Override
+        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
+            if (!result.hasClients())
+                return result;
+            NodeStatusResponse.Builder rest = result.toBuilder();
+            for (ConnectionStatus.Builder each : rest.getClientsBuilder().getConnectionsBuilderList()) {
+                RefusedRequest refusal = each.getRefusal();
+                if (each.hasRefusal() && !visible.client().may(AclOperation.DESCRIBE,
+                        ResourceType.fromCode((byte) refusal.getResourceType()), refusal.getResource()))
+                    each.getRefusalBuilder().setResource("(withheld)");
+            }
+            return rest.build();
         }
     }
 
-    private void add(ClientsRequest request, NodeStatusResponse.Builder response, Runnable done) {
+    private void list(OperationCall<ClientsRequest> call) {
+        ClientsRequest request = call.arguments();
         String filter = request.getFilter().toLowerCase(Locale.ROOT);
         try {
-            response.setClients(request.getTopic().isEmpty() ? connections(request, filter)
-                    : ofTopic(request.getTopic(), filter, response.getUptimeMs()));
+            call.result().setClients(request.getTopic().isEmpty() ? connections(request, filter)
+                    : ofTopic(request.getTopic(), filter));
         } catch (InterruptedException | ValuesUnavailableException | RejectedExecutionException _) {
             // The requester reports that this broker's part is missing.
         }
-        done.run();
+        call.complete();
     }
 
     private ClientsResponse connections(ClientsRequest request, String filter) throws InterruptedException {
@@ -107,12 +147,12 @@ public final class ClientsService implements BrokerService {
                 .build();
     }
 
-    private ClientsResponse ofTopic(String name, String filter, long uptimeMs) throws InterruptedException {
+    private ClientsResponse ofTopic(String name, String filter) throws InterruptedException {
         TopicImage topic = broker.images().get().topics().topic(name);
         if (topic == null)
             return ClientsResponse.getDefaultInstance();
         FirstClients<TopicClient> first = new FirstClients<>(ClientOrder.LATEST);
-        long rememberedMs = uptimeMs;
+        long rememberedMs = broker.clock().monotonicMs() - startedMs;
         for (ShardReplicas each : broker.replicas().shards()) {
             TopicUses uses = network.counters().clientsOf(each.shard()).uses();
             ShardSlices.read(each.shard(), uses::clients,

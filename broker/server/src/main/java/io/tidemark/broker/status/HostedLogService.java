@@ -1,6 +1,10 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.operation.NamedTopicsRule;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -9,7 +13,6 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.HostedLogs;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
@@ -28,12 +31,14 @@ public record HostedLogService(ReplicaHost replicas, MetadataCache images) imple
     private static final int MAX_LOGS = 20_000;
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        if (request.getLogTopicsCount() == 0) {
-            done.run();
-            return;
-        }
-        Map<ShardReplicas, List<TopicIdPartition>> wanted = request.getLogTopicsList().stream().distinct()
+    public List<NodeOperation<?>> operations() {
+        return List.of(new NodeOperation<>(request -> request.getLogTopicsCount() > 0,
+                NodeStatusRequest::getLogTopicsList,
+                new NamedTopicsRule(), OperationAudit.none(), this::list));
+    }
+
+    private void list(OperationCall<List<String>> call) {
+        Map<ShardReplicas, List<TopicIdPartition>> wanted = call.arguments().stream().distinct()
                 .flatMap(this::partitions).limit(MAX_LOGS)
                 .collect(Collectors.groupingBy(each -> replicas.of(each.topicPartition())));
         FanOut.<ShardReplicas, List<HostedLog>>run(replicas.shards(),
@@ -41,9 +46,9 @@ public record HostedLogService(ReplicaHost replicas, MetadataCache images) imple
                         () -> found.accept(read(shard, wanted.getOrDefault(shard, List.of()))),
                         () -> found.accept(List.of())),
                 all -> {
-                    response.setHostedLogs(HostedLogs.newBuilder()
+                    call.result().setHostedLogs(HostedLogs.newBuilder()
                             .addAllLogs(all.stream().flatMap(List::stream).toList()));
-                    done.run();
+                    call.complete();
                 });
     }
 

@@ -1,5 +1,8 @@
 package io.tidemark.broker.status;
 
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -7,11 +10,11 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.ClusterEvent;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.TopicEvent;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** Keeps the recent changes of the metadata. Written by the shard that applies them; read on any thread. */
 public final class MetadataHistory implements BrokerService {
@@ -59,10 +62,13 @@ public final class MetadataHistory implements BrokerService {
     }
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        if (request.getIncludeEvents())
-            response.getEventsBuilder().addAllOfCluster(List.copyOf(ofCluster))
-                    .addAllOfTopics(List.copyOf(ofTopics));
-        done.run();
+    public List<NodeOperation<?>> operations() {
+        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeEvents,
+                OperationRule.onCluster(AclOperation.DESCRIBE),
+                OperationAudit.none(), call -> {
+                    call.result().getEventsBuilder().addAllOfCluster(List.copyOf(ofCluster))
+                            .addAllOfTopics(List.copyOf(ofTopics));
+                    call.complete();
+                }));
     }
 }

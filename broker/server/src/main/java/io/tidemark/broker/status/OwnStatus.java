@@ -34,8 +34,8 @@ public final class OwnStatus {
         startedNanos = clock.monotonicNanos();
     }
 
-    /** Returns a response without the state of the cluster. */
-    public NodeStatusResponse.Builder describe() {
+    /** Returns the fields with which each response begins. */
+    public NodeStatusResponse describe() {
         ClusterImage image = images.get();
         Readiness readiness = readiness(image);
         return NodeStatusResponse.newBuilder()
@@ -49,7 +49,8 @@ public final class OwnStatus {
                 .setControllerEpoch(image.epoch())
                 .setMetadataOffset(image.endOffset())
                 .setHasControllerRole(config.roles().contains(NodeConfig.Role.CONTROLLER))
-                .addAllVoterIds(image.quorum().voters().keySet());
+                .addAllVoterIds(image.quorum().voters().keySet())
+                .build();
     }
 
     private Readiness readiness(ClusterImage image) {

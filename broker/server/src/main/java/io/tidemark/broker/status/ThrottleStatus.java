@@ -1,18 +1,24 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.net.admission.AddressQuotas;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.quota.RequestQuotas;
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.quota.QuotaKind;
 import io.tidemark.common.quota.ThrottledUsage;
 import io.tidemark.common.status.NodeStatusApi;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ThrottledClient;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** Describes the clients that exceed their quotas on this node. Safe on any thread. */
-public final class ThrottleStatus {
+public final class ThrottleStatus implements BrokerService {
     private static final Comparator<ThrottledClient> LONGEST_FIRST = Comparator
             .comparingLong(ThrottledClient::getSinceMs).reversed().thenComparing(ThrottledClient::getUser)
             .thenComparing(ThrottledClient::getClientId).thenComparing(ThrottledClient::getAddress)
@@ -26,8 +32,15 @@ public final class ThrottleStatus {
         this.addresses = addresses;
     }
 
-    /** Adds the clients to a response, up to a limit. */
-    public void addTo(NodeStatusResponse.Builder response) {
+    /** Names of clients need DescribeConfigs, as they do in quotas. */
+    @Override
+    public List<NodeOperation<?>> operations() {
+        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeThrottled,
+                OperationRule.onCluster(AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS),
+                OperationAudit.none(), this::list));
+    }
+
+    private void list(OperationCall<?> call) {
         List<ThrottledClient> found = new ArrayList<>();
         requests.forEachThrottled((kind, clients, usage) -> {
             ThrottledClient.Builder throttled = describe(kind, usage);
@@ -40,8 +53,9 @@ public final class ThrottleStatus {
         addresses.forEachThrottled((address, usage) -> found
                 .add(describe(QuotaKind.CONNECTIONS, usage).setAddress(address.getHostAddress()).build()));
         found.sort(LONGEST_FIRST);
-        response.setThrottledClientCount(found.size()).addAllThrottledClients(
+        call.result().setThrottledClientCount(found.size()).addAllThrottledClients(
                 found.subList(0, Math.min(found.size(), NodeStatusApi.MAX_CLIENTS)));
+        call.complete();
     }
 
     private static ThrottledClient.Builder describe(QuotaKind kind, ThrottledUsage usage) {

@@ -1,12 +1,15 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.catalog.StoreRegistration;
+import io.tidemark.broker.operation.NamedTopicsRule;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
 import io.tidemark.replication.objectstore.StoreHealth;
@@ -22,6 +25,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the remote storage of the node, and the partitions there that it leads. Safe on any thread. */
@@ -40,26 +44,33 @@ public final class TierStatuses {
         this.clock = clock;
     }
 
-    /**
-     * Adds the remote storage to a response.
-     *
-     * @param done called once, on any thread
-     */
-    public void addTo(NodeStatusResponse.Builder response, NodeStatusRequest request, Runnable done) {
+    /** Returns the operations. A request about the cluster gets only the partitions that have a problem. */
+    public List<NodeOperation<?>> operations() {
+        NamedTopicsRule rule = new NamedTopicsRule(AclOperation.DESCRIBE);
+        return List.of(
+                new NodeOperation<>(NodeStatusRequest::getIncludeTiers, NodeStatusRequest::getTopicsList,
+                        rule,
+                        OperationAudit.none(), call -> describe(call, true)),
+                new NodeOperation<>(request -> request.getIncludeCluster() && !request.getIncludeTiers(),
+                        NodeStatusRequest::getTopicsList, rule, OperationAudit.none(),
+                        call -> describe(call, false)));
+    }
+
+    private void describe(OperationCall<List<String>> call, boolean evenIfWell) {
         Outage outage = health == null ? null : health.outage();
         RemoteStorageStatus.Builder status = describeWriter();
         if (outage != null)
             status.setProblem(outage.cause())
                     .setProblemSinceMs(
                             TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - outage.sinceNanos()));
-        Set<String> topics = Set.copyOf(request.getTopicsList());
-        boolean wantsAll = request.getIncludeTiers() || outage != null;
+        Set<String> topics = Set.copyOf(call.arguments());
+        boolean wantsAll = evenIfWell || outage != null;
         Queue<TieredPartition> found = new ConcurrentLinkedQueue<>();
         Countdown running = new Countdown(shards.size(), () -> {
             if (health != null || !found.isEmpty())
-                response.setRemoteStorage(
+                call.result().setRemoteStorage(
                         status.setPartitionCount(found.size()).addAllPartitions(first(found)));
-            done.run();
+            call.complete();
         });
         for (ShardReplicas shard : shards)
             shard.shard().dispatch(() -> {

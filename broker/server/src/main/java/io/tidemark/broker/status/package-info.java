@@ -1,5 +1,5 @@
 /**
- * What a node says of itself and of the cluster: the response to the request NodeStatus.
+ * What a node says of itself and of the cluster: operations of the request NodeStatus.
  *
  * <pre>
  *   request -> {@code StatusService}

@@ -3,9 +3,8 @@ package io.tidemark.broker.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.tidemark.broker.access.OperationClient;
 import io.tidemark.common.port.Outcome;
-import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.status.SlowDisks;
 import io.tidemark.controller.call.ControllerCalls;
@@ -56,12 +55,9 @@ class SlowDiskExchangeTest implements ControllerCalls {
     @Test
     void concurrentRequestsShareOneExchangeThatOutlastsASilentVoter() {
         List<List<SlowDisk>> reported = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
-            NodeStatusResponse.Builder response = NodeStatusResponse.newBuilder();
-            shard.run(() -> exchange.addStatus(NodeStatusRequest.newBuilder().setIncludeCluster(true).build(),
-                    response,
-                    () -> reported.add(response.getSlowDisksList())));
-        }
+        for (int i = 0; i < 3; i++)
+            shard.run(() -> OperationClient.askAboutCluster(exchange,
+                    status -> reported.add(status.getSlowDisksList())));
         assertThat(calls).hasSize(2);
         shard.run(() -> {
             calls.getFirst().callback.accept(new Outcome.Unknown<>("no response"));

@@ -6,36 +6,14 @@ import io.tidemark.broker.access.ClusterRight;
 import io.tidemark.broker.access.GrantedRights;
 import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.ApiRouter;
-import io.tidemark.broker.api.cluster.LogLevels;
-import io.tidemark.broker.authentication.NodeAuthentication;
-import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.net.SimulatedClient;
-import io.tidemark.broker.net.link.LinkSecurity;
-import io.tidemark.broker.net.security.ConnectionSecurity;
-import io.tidemark.broker.net.security.RefusalLog;
-import io.tidemark.broker.replica.MetadataCache;
-import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.access.AccessRight;
-import io.tidemark.common.config.ConfigLoader;
-import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.StateKind;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.wire.DecodedRequest;
-import io.tidemark.replication.directory.LogStore;
-import io.tidemark.sim.FailingFaultHandler;
-import io.tidemark.sim.SeededRandomness;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -77,38 +55,18 @@ class EveryKeyAccessTest {
     @TempDir
     Path root;
 
-    private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
-    private LogStore store;
+    private UnstartedServices services;
     private ApiRouter router;
 
     @BeforeEach
     void createServices() throws Exception {
-        NodeConfig config = config();
-        NodeEnvironment environment = new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
-                new SeededRandomness(1), new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest());
-        store = BrokerLogs.open(config, environment, shards.all(), MemoryBudgets.unlimited(), "cluster");
-        MetadataCache images = new MetadataCache(config, null);
-        images.set(ClusterImage.EMPTY.replay(Events.topic(TOPIC, "secret")));
-        ConnectionSecurity security = new ConnectionSecurity(BrokerTls.load(config, null).listeners(),
-                NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
-                Runnable::run, new RefusalLog(shards.shard(0), environment.clock()));
-        router = new BrokerServices(
-                new NodeContext(config, environment, shards, shards.shard(0), store, Runnable::run,
-                        Runnable::run,
-                        images, (key, _, _, _, _, _) -> {
-                            throw new AssertionError(key + " was forwarded");
-                        }, BrokerTls.load(config, null),
-                        security.authentication(),
-                        LinkSecurity.NONE, MemoryBudgets.unlimited(), BrokerPlugins.NONE, Optional::empty),
-                (_, _, _) -> {}, new ClientNetwork(config, shards, environment.clock(), security,
-                        MemoryBudgets.unlimited().of(StateKind.CONNECTIONS)),
-                () -> false, new BrokerService() {}).router();
+        services = new UnstartedServices(root, ClusterImage.EMPTY.replay(Events.topic(TOPIC, "secret")));
+        router = services.get().router();
     }
 
     @AfterEach
     void close() throws InterruptedException {
-        shards.close(1_000);
-        store.close();
+        services.close();
     }
 
     @Test
@@ -149,16 +107,6 @@ class EveryKeyAccessTest {
                 .filter(each -> each
                         .matches(".*(Alter|Create|Delete|Renew|Expire|Elect|Unregister|Marker).*")))
                 .containsExactly("DeleteShareGroupState");
-    }
-
-    private NodeConfig config() throws Exception {
-        Path file = Files.write(root.resolve("server.properties"),
-                List.of("process.roles=broker", "node.id=1",
-                        "listeners=PLAINTEXT://127.0.0.1:0", "controller.quorum.voters=9@127.0.0.1:9",
-                        "controller.listener.names=CONTROLLER", "log.dirs=" + root.resolve("data"),
-                        "super.users=User:root", "metrics.listener=127.0.0.1:9",
-                        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer"));
-        return new ConfigLoader(OsDisk.INSTANCE, root).load(file).config();
     }
 
     private static Set<Errors> errors(ApiRouter router, ApiKeys key, short version) throws Exception {

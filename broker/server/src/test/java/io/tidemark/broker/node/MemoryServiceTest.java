@@ -2,11 +2,11 @@ package io.tidemark.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.access.OperationClient;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.common.status.BudgetUse;
-import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SimulatedScheduler;
@@ -32,7 +32,7 @@ class MemoryServiceTest {
 
     private List<String> refusing() {
         NodeStatusResponse.Builder response = NodeStatusResponse.newBuilder();
-        service.addStatus(NodeStatusRequest.newBuilder().setIncludeCluster(true).build(), response, () -> {});
+        OperationClient.askAboutCluster(service, response::mergeFrom);
         return response.getBudgetsList().stream().filter(BudgetUse::getRefusing).map(BudgetUse::getKey)
                 .toList();
     }

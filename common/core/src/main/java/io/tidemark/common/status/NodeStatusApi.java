@@ -8,8 +8,7 @@ package io.tidemark.common.status;
  * <p>Fields are added to the messages without a new version, since protobuf ignores fields that it does not know. A
  * node that receives a newer version than its own responds in its own, the newest that it knows.
  *
- * <p>Like Kafka's DescribeCluster, the request needs the right to DESCRIBE the cluster as soon as listeners authorise
- * requests.
+ * <p>Each field of the request belongs to an operation, which has its own rules of access on the broker.
  */
 public final class NodeStatusApi {
     /**
@@ -17,6 +16,9 @@ public final class NodeStatusApi {
      * negative key cannot clash; a node that does not know it closes the connection.
      */
     public static final short KEY = -100;
+
+    /** The name of the request in the audit log. */
+    public static final String NAME = "NodeStatus";
 
     /** The newest version that this code knows. */
     public static final short VERSION = 0;

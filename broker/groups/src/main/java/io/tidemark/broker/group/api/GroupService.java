@@ -10,6 +10,7 @@ import io.tidemark.broker.group.lag.GroupLag;
 import io.tidemark.broker.group.lag.GroupsStatus;
 import io.tidemark.broker.group.lag.RemotePartitions;
 import io.tidemark.broker.group.state.GroupKeys;
+import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
@@ -18,8 +19,6 @@ import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 import org.apache.kafka.common.internals.Topic;
 
@@ -85,11 +84,8 @@ public final class GroupService implements BrokerService {
     }
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        if (request.hasGroups())
-            status.addTo(response, request.getGroups(), done);
-        else
-            done.run();
+    public List<NodeOperation<?>> operations() {
+        return List.of(status.operation());
     }
 
     @Override

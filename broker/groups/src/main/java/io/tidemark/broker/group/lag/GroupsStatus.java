@@ -1,14 +1,21 @@
 package io.tidemark.broker.group.lag;
 
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredShareGroup;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationRule;
+import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.status.GroupsRequest;
+import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.UnreadRange;
 import io.tidemark.replication.partition.Partition;
@@ -23,12 +30,54 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the questions about groups in NodeStatus. An answer that could be incomplete is left out. Safe on any thread. */
 public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
-    public void addTo(NodeStatusResponse.Builder response, GroupsRequest request, Runnable done) {
+    public NodeOperation<GroupsRequest> operation() {
+        return new NodeOperation<>(NodeStatusRequest::hasGroups, NodeStatusRequest::getGroups,
+                new GroupsRule(),
+                OperationAudit.none(), call -> addTo(call.result(), call.arguments(), call::complete));
+    }
+
+    /** A question about a group or topic that the client may not describe gets no answer, and no refusal either. */
+    private static final class GroupsRule implements OperationRule<GroupsRequest> {
+        @Override
+        public List<AccessRight> requiredRights(GroupsRequest request, ClientAccess client) {
+            return List.of();
+        }
+
+        @Override
+        public GroupsRequest permitted(GroupsRequest request, ClientAccess client) {
+            boolean isPermitted = switch (request.getQuestionCase()) {
+                case REBALANCES_OF ->
+                    client.may(AclOperation.DESCRIBE, ResourceType.GROUP, request.getRebalancesOf());
+                case READERS_OF ->
+                    client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, request.getReadersOf());
+                case UNREAD ->
+                    request.getUnread().getRangesList().stream().map(UnreadRange::getTopic).distinct()
+                            .allMatch(each -> client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, each));
+                case QUESTION_NOT_SET -> false;
+            };
+            return isPermitted ? request : GroupsRequest.getDefaultInstance();
+        }
+
+        @Override
+        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
+            if (!result.hasGroups())
+                return result;
+            List<String> readers = result.getGroups().getReadersList().stream()
+                    .filter(each -> visible.client().may(AclOperation.DESCRIBE, ResourceType.GROUP, each))
+                    .toList();
+            return result.toBuilder()
+                    .setGroups(result.getGroups().toBuilder().clearReaders().addAllReaders(readers)).build();
+        }
+    }
+
+    private void addTo(NodeStatusResponse.Builder response, GroupsRequest request, Runnable done) {
         switch (request.getQuestionCase()) {
             case REBALANCES_OF -> groups.queryAll(
                     (machine, _) -> machine.classic().history().of(request.getRebalancesOf()), (all, _) -> {

@@ -1,10 +1,18 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.api.ClientAccess;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
+import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.InFlightSummary;
 import io.tidemark.broker.share.partition.RecordCondition.Phase;
 import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ShareGroupStatus;
 import io.tidemark.common.status.SharePartitionStatus;
@@ -13,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Describes what share groups have in flight on the node. Safe on any thread. */
 final class ShareGroupStatuses {
@@ -22,20 +32,47 @@ final class ShareGroupStatuses {
         this.partitions = partitions;
     }
 
-    /**
-     * Adds the requested groups to a response.
-     *
-     * @param done called once, on any thread
-     */
-    void addTo(NodeStatusResponse.Builder response, List<String> requested, Runnable done) {
-        List<String> groups = requested.stream().distinct().limit(NodeStatusApi.MAX_SHARE_GROUPS).toList();
-        if (groups.isEmpty()) {
-            done.run();
-            return;
+    NodeOperation<List<String>> operation() {
+        return new NodeOperation<>(request -> request.getShareGroupsCount() > 0,
+                NodeStatusRequest::getShareGroupsList,
+                new ShareGroupsRule(), OperationAudit.none(), this::describe);
+    }
+
+    /** A client needs Describe on the groups. If it has that on the cluster, the other groups are only left out. */
+    private static final class ShareGroupsRule implements OperationRule<List<String>> {
+        @Override
+        public List<AccessRight> requiredRights(List<String> groups, ClientAccess client) {
+            return client.mayOnCluster(AclOperation.DESCRIBE) ? List.of()
+                    : groups.stream().map(ShareGroupsRule::toDescribe).toList();
         }
+
+        @Override
+        public List<String> permitted(List<String> groups, ClientAccess client) {
+            return groups.stream().filter(each -> client.has(toDescribe(each))).toList();
+        }
+
+        private static AccessRight toDescribe(String group) {
+            return new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, group);
+        }
+
+        @Override
+        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
+            NodeStatusResponse.Builder rest = visible.of(result).toBuilder();
+            for (int i = 0; i < rest.getShareGroupsCount(); i++) {
+                ShareGroupStatus.Builder group = rest.getShareGroupsBuilder(i);
+                int hidden = result.getShareGroups(i).getPartitionsCount() - group.getPartitionsCount();
+                group.setPartitionCount(group.getPartitionCount() - hidden);
+            }
+            return rest.build();
+        }
+    }
+
+    private void describe(OperationCall<List<String>> call) {
+        List<String> groups = call.arguments().stream().distinct().limit(NodeStatusApi.MAX_SHARE_GROUPS)
+                .toList();
         partitions.summarize(groups, found -> {
-            add(response, groups, found);
-            done.run();
+            add(call.result(), groups, found);
+            call.complete();
         });
     }
 

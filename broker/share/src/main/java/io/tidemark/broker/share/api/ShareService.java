@@ -2,6 +2,7 @@ package io.tidemark.broker.share.api;
 
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.coordinator.CoordinatorTopic;
+import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.ShareKeys;
@@ -19,8 +20,6 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.StateKind;
-import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.TopicConfig;
@@ -97,7 +96,7 @@ public final class ShareService implements BrokerService {
     }
 
     @Override
-    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        new ShareGroupStatuses(partitions).addTo(response, request.getShareGroupsList(), done);
+    public List<NodeOperation<?>> operations() {
+        return List.of(new ShareGroupStatuses(partitions).operation());
     }
 }

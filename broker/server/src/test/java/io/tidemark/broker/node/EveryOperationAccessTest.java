@@ -1,9 +1,14 @@
-package io.tidemark.broker.access;
+package io.tidemark.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.net.Responder;
-import io.tidemark.broker.net.SimulatedClient;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.tidemark.broker.access.GrantedRights;
+import io.tidemark.broker.access.OperationClient;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.NodeOperations;
+import io.tidemark.broker.operation.VisibleStatus;
+import io.tidemark.broker.status.BackpressureService;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -16,31 +21,34 @@ import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorTopicFilter;
 import io.tidemark.common.mirror.MirroredTopicDescription;
+import io.tidemark.common.status.ClientsRequest;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.Delegation;
+import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScrubRequest;
 import io.tidemark.common.status.ShareGroupStatus;
 import io.tidemark.common.status.SharePartitionStatus;
 import io.tidemark.common.status.TieredPartition;
 import io.tidemark.common.status.TroubledPartition;
-import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.sim.SimulatedClock;
-import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-class GuardedNodeStatusTest {
+/** Calls the operations of all services with their own rules, and with results that the test gives. */
+class EveryOperationAccessTest {
     private static final NodeStatusRequest OWN = NodeStatusRequest.getDefaultInstance();
     private static final NodeStatusRequest CLUSTER = NodeStatusRequest.newBuilder().setIncludeCluster(true)
             .build();
@@ -54,40 +62,127 @@ class GuardedNodeStatusTest {
             .replay(Events.record().setMirrorChanged(Events.mirror("m")).build())
             .replay(Events.mirrored(new Uuid(1, 2), "m", false));
 
-    /** What the handler got. */
-    private NodeStatusRequest handled = OWN;
+    private static final NodeStatusResponse OWN_STATUS = NodeStatusResponse.newBuilder().setReady(true)
+            .setNodeId(3).setVersion("1.0").addVoterIds(1).build();
 
-    private final NodeStatusResponse.Builder complete = NodeStatusResponse.newBuilder().setReady(true)
-            .setNodeId(3).setVersion("1.0").addVoterIds(1);
+    /** The arguments that handlers got from the last request. */
+    private final List<Object> handled = new ArrayList<>();
+
+    /** The result of the first operation that runs. */
+    private final NodeStatusResponse.Builder complete = NodeStatusResponse.newBuilder();
     private final List<String> audited = new ArrayList<>();
     private final SimulatedClock clock = new SimulatedClock();
-    private final AuditLog audit = new AuditLog(clock, audited::add, audited::add);
+    private UnstartedServices services;
+    private List<NodeOperation<?>> operations;
+    private OperationClient client;
+
+    @BeforeEach
+    void createServices(@TempDir Path root) throws Exception {
+        services = new UnstartedServices(root, IMAGE);
+        serve(services.get().operations());
+    }
+
+    @AfterEach
+    void close() throws InterruptedException {
+        services.close();
+    }
+
+    private void serve(List<NodeOperation<?>> served) {
+        operations = served.stream().<NodeOperation<?>>map(this::withGivenResult).toList();
+        client = new OperationClient(new NodeOperations(() -> OWN_STATUS, operations), IMAGE, clock,
+                audited::add);
+    }
+
+    private <Q> NodeOperation<Q> withGivenResult(NodeOperation<Q> real) {
+        return new NodeOperation<>(real.isRequested(), real.arguments(), real.accessRule(), real.auditRule(),
+                call -> {
+                    if (handled.isEmpty())
+                        call.result().mergeFrom(complete.build());
+                    handled.add(call.arguments());
+                    call.complete();
+                });
+    }
 
     private NodeStatusResponse ask(NodeStatusRequest request, AccessRight... rights) {
-        AtomicReference<ApiMessage> response = new AtomicReference<>();
-        new GuardedNodeStatus((_, permitted, responder) -> {
-            handled = permitted;
-            responder.respond(new NodeStatusBody(complete.build()));
-        }, _ -> TestAccess.of(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(),
-                GrantedRights.of(rights)), () -> IMAGE,
-                audit)
-                .handle(SimulatedClient.connection(), request, new Responder<>() {
-                    @Override
-                    public void respond(ApiMessage message) {
-                        response.set(message);
-                    }
+        handled.clear();
+        return client.ask(request, rights);
+    }
 
-                    @Override
-                    public void respondNothing() {
-                        throw new AssertionError("there is no response");
-                    }
+    private NodeStatusResponse unfiltered() {
+        return OWN_STATUS.toBuilder().mergeFrom(complete.build()).build();
+    }
 
-                    @Override
-                    public void closeConnection() {
-                        throw new AssertionError("the connection is closed");
-                    }
+    @Test
+    void eachFieldBelongsToAnOperationThatGivesNothingToAClientWithoutRights() {
+        assertThat(NodeStatusRequest.getDescriptor().getFields())
+                .filteredOn(field -> field.getNumber() != NodeStatusRequest.TOPICS_FIELD_NUMBER)
+                .allSatisfy(field -> {
+                    NodeStatusRequest request = withOnly(field);
+                    assertThat(operations).as("%s", field).anyMatch(each -> each.isRequested().test(request));
+                    ask(request);
+                    assertThat(handled).as("%s", field)
+                            .allMatch(List.of(List.of(""), GroupsRequest.getDefaultInstance())::contains);
                 });
-        return ((NodeStatusBody) response.get()).response();
+        assertThat(audited).isEmpty();
+    }
+
+    private static NodeStatusRequest withOnly(FieldDescriptor field) {
+        NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
+        if (field.isRepeated())
+            return request.addRepeatedField(field, "open").build();
+        return request.setField(field, field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN ? true
+                : request.newBuilderForField(field).build()).build();
+    }
+
+    @Test
+    void noOperationRunsIfOneIsRefused() {
+        assertThat(ask(CLUSTER.toBuilder().setIncludeThrottled(true).build(), DESCRIBE).getVersion())
+                .isEmpty();
+        assertThat(handled).isEmpty();
+    }
+
+    @Test
+    void aSearchNeedsReadAndIsAuditedOncePerMinute() {
+        NodeStatusRequest request = NodeStatusRequest.newBuilder()
+                .setScan(ScanRequest.newBuilder().setTopic("open")).build();
+        AccessRight read = GrantedRights.onTopic(AclOperation.READ, "open");
+        complete.getScanBuilder().setDelay(SECRET);
+        assertThat(ask(request, DESCRIBE, ON_OPEN).getMissingRight()).endsWith("may not Read topic open");
+        assertThat(handled).isEmpty();
+
+        assertThat(ask(request, read).getScan()).isEqualTo(complete.getScan());
+        ask(request, read);
+        assertThat(audited).singleElement().asString().endsWith(": Search reads topic open");
+        clock.advanceMs(TimeUnit.MINUTES.toMillis(1));
+        ask(request, read);
+        assertThat(audited).hasSize(2);
+    }
+
+    @Test
+    void theReadersOfATopicAreTheGroupsThatTheClientMayDescribe() {
+        NodeStatusRequest request = NodeStatusRequest.newBuilder()
+                .setGroups(GroupsRequest.newBuilder().setReadersOf("open")).build();
+        AccessRight onJobs = new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, "jobs");
+        ask(request, DESCRIBE, onJobs);
+        assertThat(handled).containsExactly(GroupsRequest.getDefaultInstance());
+
+        complete.getGroupsBuilder().addReaders("jobs").addReaders("wages");
+        assertThat(ask(request, ON_OPEN, onJobs).getGroups().getReadersList()).containsExactly("jobs");
+        assertThat(handled).containsExactly(request.getGroups());
+    }
+
+    @Test
+    void aListOfClientsDoesNotShowTheHiddenTopicsThatTheyWereRefused() {
+        NodeStatusRequest request = NodeStatusRequest.newBuilder()
+                .setClients(ClientsRequest.getDefaultInstance()).build();
+        for (String each : List.of("open", SECRET))
+            complete.getClientsBuilder().addConnectionsBuilder().getRefusalBuilder()
+                    .setResourceType(ResourceType.TOPIC.code()).setResource(each);
+
+        assertThat(ask(request, DESCRIBE).getMissingRight()).endsWith("may not DescribeConfigs the cluster");
+        assertThat(ask(request, DESCRIBE, ON_OPEN, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS))
+                .getClients().getConnectionsList()).map(each -> each.getRefusal().getResource())
+                .containsExactly("open", "(withheld)");
     }
 
     @Test
@@ -99,11 +194,11 @@ class GuardedNodeStatusTest {
         AccessRight alter = AccessRight.onCluster(AclOperation.ALTER);
         for (AccessRight one : List.of(asBroker, alter)) {
             assertThat(ask(request, one).getMissingRight()).contains("may not");
-            assertThat(handled).isEqualTo(OWN);
+            assertThat(handled).isEmpty();
         }
 
         ask(request, asBroker, alter);
-        assertThat(handled).isEqualTo(request);
+        assertThat(handled).containsExactly(request.getDelegation());
         assertThat(audited).singleElement().asString().contains("acts for User:ann");
 
         clock.advanceMs(TimeUnit.MINUTES.toMillis(59));
@@ -138,9 +233,9 @@ class GuardedNodeStatusTest {
                         .setCreate(MirrorCreation.newBuilder().setDefinition(Events.mirror("m")))))) {
             NodeStatusRequest request = NodeStatusRequest.newBuilder().setMirror(each.setName("m")).build();
             assertThat(ask(request, DESCRIBE).getMissingRight()).endsWith("may not Alter the cluster");
-            assertThat(handled).isEqualTo(OWN);
+            assertThat(handled).isEmpty();
             ask(request, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER));
-            assertThat(handled).isEqualTo(request);
+            assertThat(handled).containsExactly(request.getMirror());
         }
         assertThat(audited).hasSize(5).asString().contains("mirror m", "source:9092")
                 .doesNotContain("hunter2");
@@ -163,7 +258,7 @@ class GuardedNodeStatusTest {
         assertThat(shown.getHasHiddenTopics()).isTrue();
         assertThat(shown.getFindingsList()).filteredOn(MirrorFinding::getBlocking).hasSize(2);
         assertThat(ask(request, DESCRIBE, ON_OPEN, GrantedRights.onTopic(AclOperation.DESCRIBE, SECRET)))
-                .isEqualTo(complete.build());
+                .isEqualTo(unfiltered());
     }
 
     @Test
@@ -174,25 +269,26 @@ class GuardedNodeStatusTest {
     @Test
     void moreNeedsARightToTheCluster() {
         assertThat(ask(CLUSTER).getMissingRight()).isEqualTo("User:ANONYMOUS may not Describe the cluster");
-        assertThat(handled).isEqualTo(OWN);
+        assertThat(handled).isEmpty();
         assertThat(ask(CLUSTER, DESCRIBE).getVersion()).isEqualTo("1.0");
-        assertThat(handled).isEqualTo(CLUSTER);
+        assertThat(handled).isNotEmpty();
     }
 
     @Test
     void aScrubNeedsARightToChangeTheCluster() {
         assertThat(ask(SCRUB, DESCRIBE).getMissingRight())
                 .isEqualTo("User:ANONYMOUS may not Alter the cluster");
-        assertThat(handled).isEqualTo(OWN);
+        assertThat(handled).isEmpty();
         assertThat(ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER)).getMissingRight())
                 .isEmpty();
-        assertThat(handled).isEqualTo(SCRUB);
+        assertThat(handled).contains(SCRUB.getScrub());
         ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.CLUSTER_ACTION));
-        assertThat(handled).isEqualTo(SCRUB);
+        assertThat(handled).contains(SCRUB.getScrub());
     }
 
     @Test
-    void aScrubIsAudited() {
+    void aScrubIsAuditedOnce() {
+        ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER));
         ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER));
         assertThat(audited).singleElement().asString().endsWith("NodeStatus scrubs all topics");
     }
@@ -215,13 +311,13 @@ class GuardedNodeStatusTest {
         assertThat(response.getRemoteStorage().getProblem()).isEqualTo(VisibleStatus.WITHHELD);
         assertThat(response.getDamagedReplicaCount()).as("damage is not taken for health").isEqualTo(2);
         assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN, GrantedRights.onTopic(AclOperation.DESCRIBE, SECRET)))
-                .isEqualTo(complete.build());
+                .isEqualTo(unfiltered());
     }
 
     @Test
     void countsDoNotShowWhetherAHiddenTopicExists() {
         ask(CLUSTER.toBuilder().addTopics(SECRET).build(), DESCRIBE);
-        assertThat(handled.getTopicsList()).containsExactly("");
+        assertThat(handled).contains(List.of("")).asString().doesNotContain(SECRET);
     }
 
     @Test
@@ -229,7 +325,7 @@ class GuardedNodeStatusTest {
         NodeStatusRequest request = NodeStatusRequest.newBuilder().addShareGroups("jobs").build();
         assertThat(ask(request).getMissingRight()).endsWith("may not Describe group jobs");
         ask(request, DESCRIBE);
-        assertThat(handled).isEqualTo(OWN);
+        assertThat(handled).containsExactly(List.of());
         ShareGroupStatus.Builder visible = ShareGroupStatus.newBuilder().setGroup("jobs").setPartitionCount(1)
                 .addPartitions(SharePartitionStatus.newBuilder().setTopic("open"));
         complete.addShareGroups(visible.clone().setPartitionCount(2)
@@ -242,13 +338,14 @@ class GuardedNodeStatusTest {
     void throttledClientsNeedTheRightToDescribeQuotas() {
         NodeStatusRequest request = NodeStatusRequest.newBuilder().setIncludeThrottled(true).build();
         assertThat(ask(request, DESCRIBE).getMissingRight()).endsWith("may not DescribeConfigs the cluster");
-        assertThat(handled).isEqualTo(OWN);
+        assertThat(handled).isEmpty();
         ask(request, DESCRIBE, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS));
-        assertThat(handled).isEqualTo(request);
+        assertThat(handled).containsExactly(true);
     }
 
     @Test
     void aWriterThatIsHeldBackIsNamedOnlyToThoseWhoMayListClients() {
+        serve(new BackpressureService(services.get().replicas().host()).operations());
         complete.addHeldBackPartitionsBuilder().setTopic("open").setHeaviestWriter("loader");
         complete.addHeldBackPartitionsBuilder().setTopic(SECRET).setHeaviestWriter("accountant");
 

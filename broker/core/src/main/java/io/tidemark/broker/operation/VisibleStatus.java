@@ -1,14 +1,10 @@
-package io.tidemark.broker.access;
+package io.tidemark.broker.operation;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.metadata.image.TopicsImage;
-import io.tidemark.common.status.ClientsResponse;
-import io.tidemark.common.status.ConnectionStatus;
 import io.tidemark.common.status.NodeStatusResponse;
-import io.tidemark.common.status.RefusedRequest;
-import io.tidemark.common.status.ShareGroupStatus;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -18,34 +14,28 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes from a node's status the topics that a client may not describe. It walks the fields by their descriptors, so
+ * Removes from an operation's result the topics that a client may not describe. It walks the fields by their descriptors, so
  * that a new field is covered too: a message with a field "topic" is left out, and any other text is withheld if
  * it names such a topic. Counts of the whole node stay. Immutable.
  *
  * @param topics of the newest metadata
  */
-record VisibleStatus(ClientAccess client, TopicsImage topics) {
-    static final String WITHHELD = "(withheld: it names a topic that you may not describe)";
+public record VisibleStatus(ClientAccess client, TopicsImage topics) {
+    public static final String WITHHELD = "(withheld: it names a topic that you may not describe)";
 
     /** The fields of text that never name a topic. */
-    private static final Set<String> WITHOUT_TOPICS = Set.of("not_ready_because", "version", "missing_right",
-            "directory", "group", "user", "client_id", "address", "quota", "listener", "subject", "event");
+    private static final Set<String> WITHOUT_TOPICS = Set.of("missing_right", "directory", "group", "user",
+            "client_id", "address", "quota", "listener", "subject", "event");
 
     /** The places where a name can begin or end in a text, such as in {@code prefix/orders_eu-0}. */
     private static final Pattern WORD = Pattern.compile("[a-zA-Z0-9]+|[._-]");
     private static final int MAX_NAME_CHARS = 249;
 
-    NodeStatusResponse of(NodeStatusResponse complete) {
-        NodeStatusResponse.Builder visible = ((NodeStatusResponse) filter(complete)).toBuilder();
-        for (int i = 0; i < visible.getShareGroupsCount(); i++) {
-            ShareGroupStatus.Builder group = visible.getShareGroupsBuilder(i);
-            int hidden = complete.getShareGroups(i).getPartitionsCount() - group.getPartitionsCount();
-            group.setPartitionCount(group.getPartitionCount() - hidden);
-        }
-        return visible.build();
+    public NodeStatusResponse of(NodeStatusResponse complete) {
+        return (NodeStatusResponse) filter(complete);
     }
 
-    boolean mayDescribe(String topic) {
+    public boolean mayDescribe(String topic) {
         return client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
@@ -63,24 +53,11 @@ record VisibleStatus(ClientAccess client, TopicsImage topics) {
 
     private Object filter(FieldDescriptor field, Object value) {
         return switch (value) {
-            case ClientsResponse clients -> withoutHiddenResources(clients);
             case Message message when topicOf(message) == null -> filter(message);
             case String text when !WITHOUT_TOPICS.contains(field.getName()) && namesHiddenTopic(text) ->
                 WITHHELD;
             default -> value;
         };
-    }
-
-    /** Clients choose their other texts, and could probe for topics if those were withheld. */
-    private ClientsResponse withoutHiddenResources(ClientsResponse clients) {
-        ClientsResponse.Builder visible = clients.toBuilder();
-        for (ConnectionStatus.Builder each : visible.getConnectionsBuilderList()) {
-            RefusedRequest refusal = each.getRefusal();
-            if (each.hasRefusal() && !client.may(AclOperation.DESCRIBE,
-                    ResourceType.fromCode((byte) refusal.getResourceType()), refusal.getResource()))
-                each.getRefusalBuilder().setResource("(withheld)");
-        }
-        return visible.build();
     }
 
     private boolean isVisible(Object value) {
@@ -94,7 +71,7 @@ record VisibleStatus(ClientAccess client, TopicsImage topics) {
     }
 
     /** Looks up each sequence of words, which takes the same time for any number of topics. */
-    boolean namesHiddenTopic(String text) {
+    public boolean namesHiddenTopic(String text) {
         List<MatchResult> words = WORD.matcher(text).results().toList();
         for (int first = 0; first < words.size(); first++) {
             String name = "";

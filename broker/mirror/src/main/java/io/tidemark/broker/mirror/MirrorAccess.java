@@ -1,5 +1,10 @@
-package io.tidemark.broker.access;
+package io.tidemark.broker.mirror;
 
+import io.tidemark.broker.api.ClientAccess;
+import io.tidemark.broker.operation.OperationRule;
+import io.tidemark.broker.operation.VisibleStatus;
+import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
@@ -13,8 +18,11 @@ import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
-import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.text.Printable;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -24,9 +32,39 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
     private static final String WITHHELD = "(withheld: it names something that you may not describe)";
     private static final int MAX_NAME_CHARS = 100;
 
-    /** Each operation except a description changes the cluster, or makes the node connect to another one. */
-    static boolean needsAlter(NodeStatusRequest request) {
-        return request.hasMirror() && !request.getMirror().hasDescribe();
+    /** Returns the rule of a description. */
+    static OperationRule<MirrorRequest> toDescribe(Supplier<ClusterImage> images) {
+        return new OperationRule<>() {
+            @Override
+            public List<AccessRight> requiredRights(MirrorRequest request, ClientAccess client) {
+                return List.of(AccessRight.onCluster(AclOperation.DESCRIBE));
+            }
+
+            @Override
+            public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
+                return result.toBuilder()
+                        .setMirror(new MirrorAccess(visible, images.get().mirrors())
+                                .described(result.getMirror()))
+                        .build();
+            }
+        };
+    }
+
+    /** Returns the rule of all other requests: each changes the cluster, or makes the node connect to another one. */
+    static OperationRule<MirrorRequest> toOperate() {
+        return new OperationRule<>() {
+            @Override
+            public List<AccessRight> requiredRights(MirrorRequest request, ClientAccess client) {
+                return List.of(AccessRight.onCluster(AclOperation.ALTER),
+                        AccessRight.onCluster(AclOperation.DESCRIBE));
+            }
+
+            // A client with Alter could grant itself the right to describe any topic.
+            @Override
+            public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
+                return result;
+            }
+        };
     }
 
     static Stream<String> auditLines(MirrorRequest request, TopicsImage topics) {
@@ -38,7 +76,8 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
             case CHANGE -> actions(request.getChange(), topics);
             case DESCRIBE, OPERATION_NOT_SET -> Stream.empty();
         };
-        return actions.map(each -> "requests of mirror " + Printable.of(request.getName(), MAX_NAME_CHARS)
+        return actions.map(each -> NodeStatusApi.NAME + " requests of mirror "
+                + Printable.of(request.getName(), MAX_NAME_CHARS)
                 + ": " + each);
     }
 
@@ -82,7 +121,7 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
     }
 
     /** Returns descriptions without what the client may not describe. */
-    MirrorResponse described(MirrorResponse complete) {
+    private MirrorResponse described(MirrorResponse complete) {
         return complete.toBuilder().clearMirrors()
                 .addAllMirrors(complete.getMirrorsList().stream().map(this::description).toList()).build();
     }

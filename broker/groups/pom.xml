@@ -17,11 +17,6 @@
       <artifactId>tidemark-coordinator</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-share</artifactId>
-      <version>${project.version}</version>
-    </dependency>
   </dependencies>
   <profiles>
     <profile>
@@ -62,13 +57,6 @@
         <dependency>
           <groupId>io.tidemark</groupId>
           <artifactId>tidemark-log</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.tidemark</groupId>
-          <artifactId>tidemark-share</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -107,13 +107,6 @@
         </dependency>
         <dependency>
           <groupId>io.tidemark</groupId>
-          <artifactId>tidemark-share</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.tidemark</groupId>
           <artifactId>tidemark-tier</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

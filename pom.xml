@@ -24,8 +24,11 @@
     <module>replication/log</module>
     <module>replication/tier</module>
     <module>replication/partition</module>
-    <module>controller/jraft</module>
+    <module>controller/protocol</module>
     <module>controller/core</module>
+    <module>controller/client</module>
+    <module>controller/jraft</module>
+    <module>controller/quorum</module>
     <module>broker/core</module>
     <module>broker/coordinator</module>
     <module>broker/share</module>

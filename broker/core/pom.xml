@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-controller</artifactId>
+      <artifactId>tidemark-controller-client</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>

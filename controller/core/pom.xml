@@ -10,40 +10,14 @@
   </parent>
   <artifactId>tidemark-controller</artifactId>
   <name>controller/core</name>
-  <description>The quorum, the active controller and its decisions, and the brokers' client for them.</description>
+  <description>The active controller and its decisions.</description>
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-common</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-log</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-jraft</artifactId>
+      <artifactId>tidemark-controller-protocol</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <!-- The calls to controllers: target/generated-sources, which no formatter and no check looks at. -->
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
   <profiles>
     <profile>
       <id>tests</id>
@@ -64,11 +38,6 @@
           <artifactId>tidemark-common</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-pkitesting</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

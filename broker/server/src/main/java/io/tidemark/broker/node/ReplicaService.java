@@ -30,7 +30,7 @@ import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StateKind;
-import io.tidemark.controller.decision.ReplicaCapacities;
+import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.RepairSource;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ final class ReplicaService implements BrokerService {
 
     /** Returns the capacity that heartbeats report. */
     int replicaCapacity() {
-        return cordon.isCordonedLocally() ? ReplicaCapacities.CORDONED : memory.replicaCapacity();
+        return cordon.isCordonedLocally() ? ReplicaCapacityField.CORDONED : memory.replicaCapacity();
     }
 
     Optional<RemoteStorage> remoteStorage() {

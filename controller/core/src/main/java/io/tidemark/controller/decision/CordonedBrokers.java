@@ -12,6 +12,7 @@ import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.record.ConfigChanged;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.controller.call.ReplicaCapacityField;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -26,7 +27,7 @@ public record CordonedBrokers(Set<Integer> ids) {
 
     public static CordonedBrokers of(ClusterImage image, NodeConfig file, ReplicaCapacities reported) {
         return new CordonedBrokers(image.brokers().byId().keySet().stream()
-                .filter(id -> reported.of(id) == ReplicaCapacities.CORDONED
+                .filter(id -> reported.of(id) == ReplicaCapacityField.CORDONED
                         || config(image, file, id).isCordonedInMetadata(id))
                 .collect(Collectors.toUnmodifiableSet()));
     }

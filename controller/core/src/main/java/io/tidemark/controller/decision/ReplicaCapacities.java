@@ -6,9 +6,6 @@ public interface ReplicaCapacities {
     /** The capacity of a broker that has reported none. */
     int UNLIMITED = Integer.MAX_VALUE;
 
-    /** The capacity of a broker with a cordon that the metadata does not show. An older controller ignores it. */
-    int CORDONED = -1;
-
     /** Limits no broker. */
     ReplicaCapacities NONE = _ -> UNLIMITED;
 

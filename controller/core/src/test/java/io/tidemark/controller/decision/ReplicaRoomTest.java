@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.decision.partition.AlterPartitionReassignments;
 import io.tidemark.controller.decision.topic.CreatePartitions;
 import io.tidemark.controller.decision.topic.CreateTopics;
@@ -147,7 +148,7 @@ class ReplicaRoomTest {
     @Test
     void assignmentsMayKeepACordonedBrokerButNotAddIt() {
         image = ClusterImages.withTopic(ClusterImages.withTopic(image, "a", 2), "b", 0);
-        capacities.put(2, ReplicaCapacities.CORDONED);
+        capacities.put(2, ReplicaCapacityField.CORDONED);
         assertThat(reassign(List.of(1, 2), "a", "b")).containsExactly(Errors.NONE,
                 Errors.INVALID_REPLICA_ASSIGNMENT);
         CreatableTopic manual = topic("c", -1, -1);

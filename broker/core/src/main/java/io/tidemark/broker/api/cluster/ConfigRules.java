@@ -3,6 +3,7 @@ package io.tidemark.broker.api.cluster;
 import io.tidemark.broker.access.NamedResourcesRule.Answered;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.ApiOperations;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ final class ConfigRules {
         return new ResourceListRule<>(
                 new ResourceListRule.RequestList<DescribeConfigsRequestData, DescribeConfigsResource>(
                         DescribeConfigsRequestData::resources,
-                        each -> right(AclOperation.DESCRIBE_CONFIGS, each.resourceType(),
+                        each -> right(ApiKeys.DESCRIBE_CONFIGS, each.resourceType(),
                                 each.resourceName())),
                 Answered.list(DescribeConfigsResponseData::new,
                         DescribeConfigsResponseData::results, DescribeConfigsResponseData::setResults),
@@ -42,7 +44,7 @@ final class ConfigRules {
         return new ResourceListRule<>(
                 new ResourceListRule.RequestList<AlterConfigsRequestData, AlterConfigsRequestData.AlterConfigsResource>(
                         AlterConfigsRequestData::resources,
-                        each -> right(AclOperation.ALTER_CONFIGS, each.resourceType(), each.resourceName())),
+                        each -> right(ApiKeys.ALTER_CONFIGS, each.resourceType(), each.resourceName())),
                 Answered.list(AlterConfigsResponseData::new,
                         AlterConfigsResponseData::responses, AlterConfigsResponseData::setResponses),
                 (each, error, message) -> new AlterConfigsResponseData.AlterConfigsResourceResponse()
@@ -55,7 +57,8 @@ final class ConfigRules {
         return new ResourceListRule<>(
                 new ResourceListRule.RequestList<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsRequestData.AlterConfigsResource>(
                         IncrementalAlterConfigsRequestData::resources,
-                        each -> right(AclOperation.ALTER_CONFIGS, each.resourceType(), each.resourceName())),
+                        each -> right(ApiKeys.INCREMENTAL_ALTER_CONFIGS, each.resourceType(),
+                                each.resourceName())),
                 Answered.list(IncrementalAlterConfigsResponseData::new,
                         IncrementalAlterConfigsResponseData::responses,
                         IncrementalAlterConfigsResponseData::setResponses),
@@ -65,7 +68,8 @@ final class ConfigRules {
     }
 
     /** Returns the right that the configs of a resource need; null for an unknown type. */
-    static @Nullable AccessRight right(AclOperation operation, byte resourceType, String name) {
+    static @Nullable AccessRight right(ApiKeys key, byte resourceType, String name) {
+        AclOperation operation = ApiOperations.of(key);
         return switch (ConfigResource.Type.forId(resourceType)) {
             case TOPIC -> new AccessRight(operation, ResourceType.TOPIC, name);
             case GROUP -> new AccessRight(operation, ResourceType.GROUP, name);

@@ -5,6 +5,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.id.RestoredTopic;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -25,19 +27,20 @@ import org.apache.kafka.common.resource.ResourceType;
  * remote storage has under a topic id.
  */
 final class CreateTopicsRule implements AccessRule<CreateTopicsRequestData, CreateTopicsResponseData> {
+    private static final AclOperation OPERATION = ApiOperations.of(ApiKeys.CREATE_TOPICS);
     private static final int UNKNOWN = -1;
     private static final AccessRight RESTORE = AccessRight.onCluster(AclOperation.ALTER);
 
     @Override
     public AccessDecision<CreateTopicsRequestData, CreateTopicsResponseData> admit(
             ApiRequest<CreateTopicsRequestData> request, ClientAccess access) {
-        boolean mayCreateAll = access.quietly().mayOnCluster(AclOperation.CREATE);
+        boolean mayCreateAll = access.quietly().mayOnCluster(OPERATION);
         Map<String, AccessRight> refused = new LinkedHashMap<>();
         Set<String> concealed = new LinkedHashSet<>();
         for (CreatableTopic each : request.body().topics()) {
-            if (!mayCreateAll && !access.may(AclOperation.CREATE, ResourceType.TOPIC, each.name()))
+            if (!mayCreateAll && !access.may(OPERATION, ResourceType.TOPIC, each.name()))
                 refused.put(each.name(),
-                        new AccessRight(AclOperation.CREATE, ResourceType.TOPIC, each.name()));
+                        new AccessRight(OPERATION, ResourceType.TOPIC, each.name()));
             else if (isRestore(each) && !access.has(RESTORE))
                 refused.put(each.name(), RESTORE);
             else if (!access.quietly().may(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, each.name()))

@@ -5,6 +5,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * rights.
  */
 final class DeleteTopicsRule implements AccessRule<DeleteTopicsRequestData, DeleteTopicsResponseData> {
+    private static final AclOperation OPERATION = ApiOperations.of(ApiKeys.DELETE_TOPICS);
+
     private final Supplier<ClusterImage> images;
 
     DeleteTopicsRule(Supplier<ClusterImage> images) {
@@ -44,7 +48,7 @@ final class DeleteTopicsRule implements AccessRule<DeleteTopicsRequestData, Dele
     @Override
     public AccessDecision<DeleteTopicsRequestData, DeleteTopicsResponseData> admit(
             ApiRequest<DeleteTopicsRequestData> request, ClientAccess access) {
-        if (access.quietly().mayOnCluster(AclOperation.DELETE))
+        if (access.quietly().mayOnCluster(OPERATION))
             return new AccessDecision.Granted<>();
         ClusterImage image = images.get();
         List<DeletableTopicResult> refused = new ArrayList<>();
@@ -83,9 +87,9 @@ final class DeleteTopicsRule implements AccessRule<DeleteTopicsRequestData, Dele
             return result.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code())
                     .setErrorMessage("No topic with this id exists.");
         ClientAccess quiet = access.quietly();
-        if (quiet.may(AclOperation.DELETE, ResourceType.TOPIC, topic.name()))
+        if (quiet.may(OPERATION, ResourceType.TOPIC, topic.name()))
             return null;
-        AccessRight missing = new AccessRight(AclOperation.DELETE, ResourceType.TOPIC, topic.name());
+        AccessRight missing = new AccessRight(OPERATION, ResourceType.TOPIC, topic.name());
         return quiet.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())
                 ? refusal(result.setName(topic.name()), missing, topic.name(), access)
                 : refusal(result, missing, state.topicId().toString(), access);
@@ -95,14 +99,14 @@ final class DeleteTopicsRule implements AccessRule<DeleteTopicsRequestData, Dele
             ClientAccess access) {
         ClientAccess quiet = access.quietly();
         boolean isVisible = quiet.may(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
-        boolean mayDelete = quiet.may(AclOperation.DELETE, ResourceType.TOPIC, name);
+        boolean mayDelete = quiet.may(OPERATION, ResourceType.TOPIC, name);
         if (isVisible && mayDelete)
             return null;
         DeletableTopicResult result = new DeletableTopicResult().setName(name);
         if (isVisible && image.topics().topic(name) == null)
             return result.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
                     .setErrorMessage("The topic does not exist.");
-        AclOperation missing = mayDelete ? AclOperation.DESCRIBE : AclOperation.DELETE;
+        AclOperation missing = mayDelete ? AclOperation.DESCRIBE : OPERATION;
         return refusal(result, new AccessRight(missing, ResourceType.TOPIC, name), name, access);
     }
 

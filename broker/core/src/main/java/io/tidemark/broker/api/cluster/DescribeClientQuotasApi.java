@@ -5,11 +5,11 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData.EntityData;
@@ -34,7 +34,7 @@ public final class DescribeClientQuotasApi
 
     @Override
     public AccessRule<DescribeClientQuotasRequestData, DescribeClientQuotasResponseData> accessRule() {
-        return new ClusterRight<>(AclOperation.DESCRIBE_CONFIGS);
+        return new ClusterRight<>(ApiOperations.of(key()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.Cursor
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
@@ -27,6 +29,8 @@ import org.apache.kafka.common.resource.ResourceType;
 final class DescribeTopicPartitionsRule
         implements
             AccessRule<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> {
+    private static final AclOperation OPERATION = ApiOperations.of(ApiKeys.DESCRIBE_TOPIC_PARTITIONS);
+
     private final Supplier<ClusterImage> images;
 
     DescribeTopicPartitionsRule(Supplier<ClusterImage> images) {
@@ -67,7 +71,7 @@ final class DescribeTopicPartitionsRule
     }
 
     private static boolean mayDescribe(ClientAccess access, String topic) {
-        return access.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+        return access.may(OPERATION, ResourceType.TOPIC, topic);
     }
 
     /**
@@ -84,7 +88,7 @@ final class DescribeTopicPartitionsRule
     }
 
     private static DescribeTopicPartitionsResponseTopic refusal(String name) {
-        AccessRight missing = new AccessRight(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
+        AccessRight missing = new AccessRight(OPERATION, ResourceType.TOPIC, name);
         return new DescribeTopicPartitionsResponseTopic().setName(name).setErrorCode(missing.error().code())
                 .setTopicAuthorizedOperations(AuthorizedOperations.NOT_REQUESTED);
     }

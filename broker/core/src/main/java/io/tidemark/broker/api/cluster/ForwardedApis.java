@@ -12,13 +12,13 @@ import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -59,22 +59,19 @@ final class ForwardedApis {
                 of(ApiKeys.CREATE_PARTITIONS, createPartitions(),
                         CreatePartitionsRequestData::timeoutMs, to),
                 of(ApiKeys.ALTER_CONFIGS, ConfigRules.alter(), _ -> DEFAULT_TIMEOUT_MS, to),
-                onCluster(ApiKeys.ELECT_LEADERS, AclOperation.ALTER, ElectLeadersRequestData::timeoutMs, to),
-                onCluster(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, AclOperation.ALTER,
+                onCluster(ApiKeys.ELECT_LEADERS, ElectLeadersRequestData::timeoutMs, to),
+                onCluster(ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
                         AlterPartitionReassignmentsRequestData::timeoutMs, to),
-                onCluster(ApiKeys.LIST_PARTITION_REASSIGNMENTS, AclOperation.DESCRIBE,
+                onCluster(ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                         ListPartitionReassignmentsRequestData::timeoutMs, to),
-                onCluster(ApiKeys.UPDATE_FEATURES, AclOperation.ALTER, UpdateFeaturesRequestData::timeoutMs,
-                        to),
-                onCluster(ApiKeys.ADD_RAFT_VOTER, AclOperation.ALTER, AddRaftVoterRequestData::timeoutMs, to),
-                onCluster(ApiKeys.REMOVE_RAFT_VOTER, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS, to),
-                onCluster(ApiKeys.DESCRIBE_QUORUM, AclOperation.DESCRIBE, _ -> DEFAULT_TIMEOUT_MS, to),
-                onCluster(ApiKeys.UNREGISTER_BROKER, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS, to),
-                onCluster(ApiKeys.UNREGISTER_CONTROLLER, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS, to),
-                onCluster(ApiKeys.ALTER_CLIENT_QUOTAS, AclOperation.ALTER_CONFIGS, _ -> DEFAULT_TIMEOUT_MS,
-                        to),
-                onCluster(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS,
-                        to));
+                onCluster(ApiKeys.UPDATE_FEATURES, UpdateFeaturesRequestData::timeoutMs, to),
+                onCluster(ApiKeys.ADD_RAFT_VOTER, AddRaftVoterRequestData::timeoutMs, to),
+                onCluster(ApiKeys.REMOVE_RAFT_VOTER, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.DESCRIBE_QUORUM, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.UNREGISTER_BROKER, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.UNREGISTER_CONTROLLER, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.ALTER_CLIENT_QUOTAS, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, _ -> DEFAULT_TIMEOUT_MS, to));
     }
 
     private static <Q extends ApiMessage> ApiHandler<Q, ?> of(ApiKeys key, AccessRule<Q, ?> rule,
@@ -85,16 +82,17 @@ final class ForwardedApis {
                         responder));
     }
 
-    private static <Q extends ApiMessage> ApiHandler<Q, ?> onCluster(ApiKeys key, AclOperation needed,
-            ToLongFunction<Q> timeoutMs, Forwarding forwarding) {
-        return of(key, new ClusterRight<>(needed), timeoutMs, forwarding);
+    private static <Q extends ApiMessage> ApiHandler<Q, ?> onCluster(ApiKeys key, ToLongFunction<Q> timeoutMs,
+            Forwarding forwarding) {
+        return of(key, new ClusterRight<>(ApiOperations.of(key)), timeoutMs, forwarding);
     }
 
     private static AccessRule<CreatePartitionsRequestData, CreatePartitionsResponseData> createPartitions() {
         return new ResourceListRule<>(
                 new ResourceListRule.RequestList<CreatePartitionsRequestData, CreatePartitionsTopic>(
                         CreatePartitionsRequestData::topics,
-                        each -> new AccessRight(AclOperation.ALTER, ResourceType.TOPIC, each.name())),
+                        each -> new AccessRight(ApiOperations.of(ApiKeys.CREATE_PARTITIONS),
+                                ResourceType.TOPIC, each.name())),
                 Answered.list(CreatePartitionsResponseData::new,
                         CreatePartitionsResponseData::results, CreatePartitionsResponseData::setResults),
                 (each, error, message) -> new CreatePartitionsTopicResult().setName(each.name())

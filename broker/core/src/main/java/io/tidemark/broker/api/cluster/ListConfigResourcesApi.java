@@ -6,6 +6,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.record.ConfigResourceType;
@@ -14,7 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -48,7 +48,7 @@ public final class ListConfigResourcesApi
 
     @Override
     public AccessRule<ListConfigResourcesRequestData, ListConfigResourcesResponseData> accessRule() {
-        return new ClusterRight<>(AclOperation.DESCRIBE_CONFIGS);
+        return new ClusterRight<>(ApiOperations.of(key()));
     }
 
     @Override

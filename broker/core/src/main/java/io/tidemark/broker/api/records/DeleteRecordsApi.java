@@ -12,10 +12,10 @@ import io.tidemark.broker.api.TopicNameChecks;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.config.key.TopicKeys;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
@@ -56,7 +56,7 @@ public final class DeleteRecordsApi
 
     @Override
     public AccessRule<DeleteRecordsRequestData, DeleteRecordsResponseData> accessRule() {
-        return NamedResourcesRule.topics(AclOperation.DELETE,
+        return NamedResourcesRule.topics(ApiOperations.of(key()),
                 new Requested<>(DeleteRecordsRequestData::topics, DeleteRecordsTopic::name),
                 Answered.collection(DeleteRecordsResponseData::new, DeleteRecordsResponseData::topics),
                 DeleteRecordsApi::refused);

@@ -10,6 +10,7 @@ import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TieringKeys;
@@ -21,7 +22,6 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -66,7 +66,7 @@ public final class ListOffsetsApi implements ApiHandler<ListOffsetsRequestData, 
 
     @Override
     public AccessRule<ListOffsetsRequestData, ListOffsetsResponseData> accessRule() {
-        return NamedResourcesRule.topics(AclOperation.DESCRIBE,
+        return NamedResourcesRule.topics(ApiOperations.of(key()),
                 new Requested<>(ListOffsetsRequestData::topics, ListOffsetsTopic::name),
                 Answered.list(ListOffsetsResponseData::new, ListOffsetsResponseData::topics,
                         ListOffsetsResponseData::setTopics),

@@ -7,9 +7,9 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ComposedApi;
 import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.RequestHandler;
+import io.tidemark.common.access.ApiOperations;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
 import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -26,7 +26,7 @@ public final class SecurityChangeApis {
      */
     public static ApiHandler<?, ?> changeAcls(ApiKeys key, boolean hasAuthorizer,
             RequestHandler<ApiMessage, ApiMessage> controllers) {
-        return new ComposedApi<ApiMessage, ApiMessage>(key, new ClusterRight<>(AclOperation.ALTER),
+        return new ComposedApi<ApiMessage, ApiMessage>(key, new ClusterRight<>(ApiOperations.of(key)),
                 Optional.of(new ForwardedChange<>()),
                 hasAuthorizer ? controllers
                         : (request, responder) -> responder.respond(withoutAuthorizer(key, request.body())));

@@ -38,7 +38,7 @@ final class AlterShareGroupOffsetsApi
 
     @Override
     public AccessRule<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> accessRule() {
-        return new RequiredRights<>(request -> List.of(GroupRights.read(request.groupId())),
+        return new RequiredRights<>(request -> List.of(GroupRights.of(key(), request.groupId())),
                 NamedResourcesRule.topics(AclOperation.READ,
                         new Requested<>(AlterShareGroupOffsetsRequestData::topics,
                                 AlterShareGroupOffsetsRequestTopic::topicName),

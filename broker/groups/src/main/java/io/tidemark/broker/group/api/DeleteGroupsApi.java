@@ -10,9 +10,9 @@ import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.common.access.ApiOperations;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
@@ -38,7 +38,7 @@ public final class DeleteGroupsApi implements ApiHandler<DeleteGroupsRequestData
 
     @Override
     public AccessRule<DeleteGroupsRequestData, DeleteGroupsResponseData> accessRule() {
-        return new NamedResourcesRule<>(AclOperation.DELETE, ResourceType.GROUP,
+        return new NamedResourcesRule<>(ApiOperations.of(key()), ResourceType.GROUP,
                 new Requested<>(DeleteGroupsRequestData::groupsNames, (String group) -> group),
                 Answered.collection(DeleteGroupsResponseData::new, DeleteGroupsResponseData::results),
                 (group, error) -> new DeletableGroupResult().setGroupId(group).setErrorCode(error.code()));

@@ -38,7 +38,7 @@ final class DeleteShareGroupOffsetsApi
     @Override
     public AccessRule<DeleteShareGroupOffsetsRequestData, DeleteShareGroupOffsetsResponseData> accessRule() {
         return new RequiredRights<>(request -> List
-                .of(GroupRights.delete(request.groupId())),
+                .of(GroupRights.of(key(), request.groupId())),
                 NamedResourcesRule.topics(AclOperation.READ,
                         new Requested<>(DeleteShareGroupOffsetsRequestData::topics,
                                 DeleteShareGroupOffsetsRequestTopic::topicName),

@@ -12,7 +12,7 @@ import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
-import org.apache.kafka.common.acl.AclOperation;
+import io.tidemark.common.access.ApiOperations;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -26,7 +26,7 @@ public final class DescribeGroupsApi
         implements
             ApiHandler<DescribeGroupsRequestData, DescribeGroupsResponseData> {
     private final AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> ofGroups = new NamedResourcesRule<>(
-            AclOperation.DESCRIBE, ResourceType.GROUP,
+            ApiOperations.of(ApiKeys.DESCRIBE_GROUPS), ResourceType.GROUP,
             new Requested<>(DescribeGroupsRequestData::groups, (String group) -> group),
             Answered.list(DescribeGroupsResponseData::new, DescribeGroupsResponseData::groups,
                     DescribeGroupsResponseData::setGroups),

@@ -4,7 +4,6 @@ import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
-import io.tidemark.common.access.AccessRight;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -35,7 +35,7 @@ final class DescribeShareGroupOffsetsRule
         List<DescribeShareGroupOffsetsResponseGroup> refused = new ArrayList<>();
         Map<String, List<DescribeShareGroupOffsetsResponseTopic>> refusedTopics = new HashMap<>();
         for (DescribeShareGroupOffsetsRequestGroup each : request.body().groups()) {
-            if (access.has(new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, each.groupId())))
+            if (access.has(GroupRights.of(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, each.groupId())))
                 permitted.add(each.topics() == null ? each
                         : withPermittedTopics(each, access,
                                 refusedTopics.computeIfAbsent(each.groupId(), _ -> new ArrayList<>())));

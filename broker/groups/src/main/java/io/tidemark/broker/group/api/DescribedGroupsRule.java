@@ -8,6 +8,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
 import io.tidemark.broker.api.ClientAccess;
+import io.tidemark.common.access.ApiOperations;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
@@ -50,7 +52,8 @@ record DescribedGroupsRule<Q extends ApiMessage, R extends ApiMessage, G>(Reques
     @Override
     public AccessDecision<Q, R> admit(ApiRequest<Q> asked, ClientAccess access) {
         boolean withOperations = request.wantsOperations().test(asked.body());
-        return new NamedResourcesRule<>(AclOperation.DESCRIBE, ResourceType.GROUP,
+        return new NamedResourcesRule<>(ApiOperations.of(ApiKeys.forId(asked.body().apiKey())),
+                ResourceType.GROUP,
                 new Requested<Q, String>(request.groupIds()::apply, each -> each),
                 Answered.list(response.empty(), response.groups(), response.setGroups()), group.refused())
                 .admit(asked, access).changing(asked.body(), all -> {

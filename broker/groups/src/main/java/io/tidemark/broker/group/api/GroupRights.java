@@ -1,11 +1,13 @@
 package io.tidemark.broker.group.api;
 
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.ApiOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +19,9 @@ final class GroupRights {
         return new AccessRight(AclOperation.READ, ResourceType.GROUP, group);
     }
 
-    static AccessRight delete(String group) {
-        return new AccessRight(AclOperation.DELETE, ResourceType.GROUP, group);
+    /** Returns the right that an administrative request needs on its group. */
+    static AccessRight of(ApiKeys key, String group) {
+        return new AccessRight(ApiOperations.of(key), ResourceType.GROUP, group);
     }
 
     /** A regular expression finds only topics that the client may describe; names must all be of such topics. */

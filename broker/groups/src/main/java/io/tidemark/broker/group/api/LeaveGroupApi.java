@@ -28,7 +28,7 @@ public final class LeaveGroupApi implements ApiHandler<LeaveGroupRequestData, Le
 
     @Override
     public AccessRule<LeaveGroupRequestData, LeaveGroupResponseData> accessRule() {
-        return RequiredRights.one(request -> GroupRights.read(request.groupId()));
+        return RequiredRights.one(request -> GroupRights.of(key(), request.groupId()));
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class OffsetCommitApi implements ApiHandler<OffsetCommitRequestData
     @Override
     public AccessRule<OffsetCommitRequestData, OffsetCommitResponseData> accessRule() {
         TopicNames names = new TopicNames(images);
-        return new RequiredRights<>(request -> List.of(GroupRights.read(request.groupId())),
+        return new RequiredRights<>(request -> List.of(GroupRights.of(key(), request.groupId())),
                 NamedResourcesRule.topics(AclOperation.READ,
                         new Requested<>(OffsetCommitRequestData::topics,
                                 (OffsetCommitRequestTopic each) -> names.of(each.name(), each.topicId())),

@@ -46,7 +46,7 @@ public final class OffsetDeleteApi implements ApiHandler<OffsetDeleteRequestData
     @Override
     public AccessRule<OffsetDeleteRequestData, OffsetDeleteResponseData> accessRule() {
         return new RequiredRights<>(request -> List.of(
-                GroupRights.delete(request.groupId())),
+                GroupRights.of(key(), request.groupId())),
                 NamedResourcesRule.topics(AclOperation.READ,
                         new Requested<>(OffsetDeleteRequestData::topics, OffsetDeleteRequestTopic::name),
                         Answered.collection(OffsetDeleteResponseData::new, OffsetDeleteResponseData::topics),

@@ -25,6 +25,7 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
@@ -67,7 +68,7 @@ final class OffsetFetchRule implements AccessRule<OffsetFetchRequestData, Offset
     }
 
     private static AccessRight describe(String group) {
-        return new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, group);
+        return GroupRights.of(ApiKeys.OFFSET_FETCH, group);
     }
 
     private static boolean mayDescribe(ClientAccess access, String topic) {

@@ -4,7 +4,7 @@ import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.controller.balance.MovesUnderWay.Ended;
+import io.tidemark.common.balance.MoveExecutor.Ended;
 import io.tidemark.controller.balance.Phase.Looking;
 import io.tidemark.controller.balance.Phase.Moving;
 import io.tidemark.controller.balance.Phase.Resting;
@@ -49,6 +49,9 @@ final class BalanceJob {
     private @Nullable BalanceSettings lastSettings;
     private String status = LOOKS;
 
+    /** How many moves of the current plan are done. */
+    private int moved;
+
     /** What the last warning was about, since each is logged once. */
     private String lastObstacle = "";
 
@@ -61,7 +64,7 @@ final class BalanceJob {
     BalanceStep step(Observation now) {
         if (isAdopting(now))
             adopt(now);
-        Ended ended = underWay.observe(now);
+        Ended<Move> ended = underWay.observe(now);
         ended.done().forEach(each -> LOG.debug("Automatic balance: moved {}", each));
         onSwitch(now);
         List<Move> starts = advance(now, ended);
@@ -71,7 +74,7 @@ final class BalanceJob {
         impossible.forEach(each -> LOG.warn(
                 "Automatic balance: cancelling the move of {} to brokers {}, since it has had no leader"
                         + " or no target for {} s",
-                each, each.added(), TimeUnit.NANOSECONDS.toSeconds(MovesUnderWay.PATIENCE_NANOS)));
+                each, each.adding(), TimeUnit.NANOSECONDS.toSeconds(MovesUnderWay.PATIENCE_NANOS)));
         return new BalanceStep(starts, impossible.stream().map(Move::partition).toList(),
                 withoutPreferredLeader(ended.done(), now), directive(),
                 phase instanceof Looking(long since) ? OptionalLong.of(since) : OptionalLong.empty(),
@@ -102,11 +105,11 @@ final class BalanceJob {
             phase = new Resting(now.nowNanos());
     }
 
-    private List<Move> advance(Observation now, Ended ended) {
+    private List<Move> advance(Observation now, Ended<Move> ended) {
         return switch (phase) {
             case Resting(long until) -> rest(now, until);
             case Looking(long since) -> look(now, since);
-            case Moving(PlannedMoves plan) -> move(now, plan, ended);
+            case Moving plan -> move(now, plan, ended);
         };
     }
 
@@ -179,12 +182,13 @@ final class BalanceJob {
             phase = new Resting(now.nowNanos() + now.settings().intervalNanos());
             return List.of();
         }
-        PlannedMoves plan = new PlannedMoves(balanced, now.image(), now.nowNanos());
-        LOG.info("Automatic balance: moving {} partitions, {} to copy; the first one {}", plan.size(),
-                megabytes(plan.bytes()), balanced.moves().getFirst().reason().text());
+        underWay.plan(balanced.moves(), now.image());
+        moved = 0;
+        LOG.info("Automatic balance: moving {} partitions, {} to copy; the first one {}", underWay.waiting(),
+                megabytes(balanced.bytesToCopy()), balanced.moves().getFirst().reason().text());
         pace = new BalancePace(now);
-        phase = new Moving(plan);
-        return start(now, plan);
+        phase = new Moving(now.nowNanos(), underWay.waiting());
+        return start(now);
     }
 
     static String megabytes(long bytes) {
@@ -193,39 +197,39 @@ final class BalanceJob {
 
     // ---- moving
 
-    private List<Move> move(Observation now, PlannedMoves plan, Ended ended) {
-        plan.addMoved(ended.done().size());
+    private List<Move> move(Observation now, Moving plan, Ended<Move> ended) {
+        moved += ended.done().size();
         if (!ended.replaced().isEmpty())
-            giveUp(plan, "a manual reassignment has cancelled or replaced the move of "
+            giveUp(now, "a manual reassignment has cancelled or replaced the move of "
                     + ended.replaced().getFirst() + ", or a broker has no room for it");
         else if (!now.settings().isEnabled())
-            giveUp(plan, "it is disabled");
-        else if (plan.waiting() > 0 && ofOthers(now) > 0)
-            giveUp(plan, "a manual reassignment is in progress");
-        List<Move> starts = start(now, plan);
-        if (underWay.isEmpty() && plan.waiting() == 0) {
-            LOG.info("Automatic balance: moved {} of {} partitions in {} s", plan.moved(), plan.size(),
-                    TimeUnit.NANOSECONDS.toSeconds(now.nowNanos() - plan.beganNanos()));
-            status = "has moved " + plan.moved() + " partitions";
+            giveUp(now, "it is disabled");
+        else if (underWay.waiting() > 0 && ofOthers(now) > 0)
+            giveUp(now, "a manual reassignment is in progress");
+        List<Move> starts = start(now);
+        if (underWay.isEmpty() && underWay.waiting() == 0) {
+            LOG.info("Automatic balance: moved {} of {} partitions in {} s", moved, plan.planned(),
+                    TimeUnit.NANOSECONDS.toSeconds(now.nowNanos() - plan.sinceNanos()));
+            status = "has moved " + moved + " partitions";
             phase = new Resting(now.nowNanos() + now.settings().intervalNanos());
         }
         return starts;
     }
 
-    private static void giveUp(PlannedMoves plan, String why) {
-        if (plan.waiting() > 0)
-            LOG.info("Automatic balance: skipping {} more moves, since {}", plan.waiting(), why);
-        plan.drop();
+    private void giveUp(Observation now, String why) {
+        if (underWay.waiting() > 0)
+            LOG.info("Automatic balance: skipping {} more moves, since {}", underWay.waiting(), why);
+        underWay.plan(List.of(), now.image());
     }
 
-    private List<Move> start(Observation now, PlannedMoves plan) {
-        List<Move> starts = plan.start(underWay, now);
+    private List<Move> start(Observation now) {
+        List<Move> starts = underWay.start(now);
         for (Move each : starts) {
             if (each.isCopy())
                 LOG.info("Automatic balance: moving {} ({}) from brokers {} to {}, {}", each,
                         megabytes(each.bytes()), each.from(), each.to(), each.why());
         }
-        status = "moves " + underWay.size() + " partitions, and " + plan.waiting() + " after them";
+        status = "moves " + underWay.size() + " partitions, and " + underWay.waiting() + " after them";
         return starts;
     }
 

@@ -1,5 +1,12 @@
 package io.tidemark.controller.balance;
 
+import io.tidemark.common.balance.MoveExecutor;
+import io.tidemark.common.balance.MoveExecutor.Ended;
+import io.tidemark.common.balance.MoveExecutor.State;
+import io.tidemark.common.balance.BalanceMove;
+import java.util.HashMap;
+import java.util.Objects;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.controller.call.BalanceCopy;
@@ -13,7 +20,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
-/** The moves that the automatic balance has started, until the metadata shows their end. */
+/** The moves of the automatic balance, until the metadata shows their end. */
 final class MovesUnderWay {
     /** The most partitions that are copied at once. */
     static final int MAX_COPIES = 20;
@@ -21,33 +28,21 @@ final class MovesUnderWay {
     /** How many of them may be large. */
     static final int MAX_LARGE_COPIES = 4;
 
-    /** The most moves under way that copy nothing. */
-    static final int MAX_WITHOUT_COPY = 1_000;
-
     /** For how long a copy may lack its source or its target before it is cancelled. */
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /** A move that was started. */
+    /** What is known of a move that was started. */
     private static final class Started {
-        private final Move move;
         private long possibleNanos;
         private boolean isCancelled;
 
-        Started(Move move, long nowNanos) {
-            this.move = move;
-            this.possibleNanos = nowNanos;
+        Started(long nowNanos) {
+            possibleNanos = nowNanos;
         }
     }
 
-    /**
-     * The moves that have ended.
-     *
-     * @param done those whose partitions have their new replicas
-     * @param replaced those that somebody else has cancelled or replaced
-     */
-    record Ended(List<Move> done, List<Move> replaced) {}
-
-    private final Map<TopicIdPartition, Started> started = new LinkedHashMap<>();
+    private final MoveExecutor<Move> executor = new MoveExecutor<>(MAX_COPIES, MAX_LARGE_COPIES);
+    private final Map<TopicIdPartition, Started> started = new HashMap<>();
 
     boolean isEmpty() {
         return started.isEmpty();
@@ -57,24 +52,36 @@ final class MovesUnderWay {
         return started.size();
     }
 
+    int waiting() {
+        return executor.waitingCount();
+    }
+
     boolean has(TopicIdPartition partition) {
         return started.containsKey(partition);
     }
 
-    /** Whether another move may start now. */
-    boolean hasRoomFor(Move next) {
-        if (!next.isCopy())
-            return started.size() < MAX_WITHOUT_COPY;
-        return count(Move::isCopy) < MAX_COPIES
-                && (!next.isLarge() || count(Move::isLarge) < MAX_LARGE_COPIES);
+    /** Replaces the moves that have not started. */
+    void plan(List<BalanceMove> planned, ClusterImage image) {
+        List<Move> moves = new ArrayList<>();
+        for (BalanceMove each : planned) {
+            TopicImage topic = image.topics().topic(each.partition().topic());
+            if (topic != null)
+                moves.add(new Move(new TopicIdPartition(topic.id(), each.partition().number(), topic.name()),
+                        each.partition().replicas(), each.replicas(), each.partition().bytes(), each.reason().text()));
+        }
+        executor.plan(moves);
     }
 
-    private long count(Predicate<Move> which) {
-        return started.values().stream().filter(each -> which.test(each.move)).count();
-    }
-
-    void start(Move move, long nowNanos) {
-        started.put(move.partition(), new Started(move, nowNanos));
+    /** Starts the moves that may start now. One whose partition or targets have changed since the plan is left out. */
+    List<Move> start(Observation now) {
+        List<Move> starts = executor.start(move -> {
+            PartitionImage partition = now.partition(move.partition());
+            return partition != null && partition.hasLeader() && !partition.isReassigning()
+                    && partition.replicas().toList().equals(move.from())
+                    && move.adding().stream().allMatch(now::takesReplicas);
+        });
+        starts.forEach(each -> started.put(each.partition(), new Started(now.nowNanos())));
+        return starts;
     }
 
     /** Takes over what an earlier active controller has started, as the brokers report it. Returns how many moves. */
@@ -99,8 +106,8 @@ final class MovesUnderWay {
             return false;
         List<Integer> before = partition.replicas().stream()
                 .filter(each -> !partition.addingReplicas().contains(each)).boxed().toList();
-        start(new Move(id, before, target(partition), 0, "the previous active controller started it"),
-                now.nowNanos());
+        executor.adopt(new Move(id, before, target(partition), 0, "the previous active controller started it"));
+        started.put(id, new Started(now.nowNanos()));
         return true;
     }
 
@@ -110,49 +117,45 @@ final class MovesUnderWay {
     }
 
     /** Removes the moves that have ended. */
-    Ended observe(Observation now) {
-        Ended ended = new Ended(new ArrayList<>(), new ArrayList<>());
-        for (Iterator<Started> all = started.values().iterator(); all.hasNext();) {
-            Started each = all.next();
-            PartitionImage partition = now.partition(each.move.partition());
-            boolean isOurs = partition != null && target(partition).equals(each.move.to());
-            if (partition != null && partition.isReassigning() && (isOurs || each.isCancelled)) {
-                if (isPossible(each.move, partition, now))
-                    each.possibleNanos = now.nowNanos();
-                continue;
-            }
-            all.remove();
-            if (isOurs)
-                ended.done.add(each.move);
-            else if (partition != null && !each.isCancelled)
-                ended.replaced.add(each.move);
-        }
-        return ended;
+    Ended<Move> observe(Observation now) {
+        return executor.observe(move -> stateOf(move, now));
     }
 
-    private static boolean isPossible(Move move, PartitionImage partition, Observation now) {
-        return partition.hasLeader() && move.added().stream().allMatch(now::isRunning);
+    private State stateOf(Move move, Observation now) {
+        Started known = Objects.requireNonNull(started.get(move.partition()));
+        PartitionImage partition = now.partition(move.partition());
+        boolean isOurs = partition != null && target(partition).equals(move.to());
+        if (partition != null && partition.isReassigning() && (isOurs || known.isCancelled)) {
+            if (partition.hasLeader() && move.adding().stream().allMatch(now::isRunning))
+                known.possibleNanos = now.nowNanos();
+            return State.UNDER_WAY;
+        }
+        started.remove(move.partition());
+        if (isOurs)
+            return State.DONE;
+        return partition == null || known.isCancelled ? State.ABANDONED : State.REPLACED;
     }
 
     /** Returns the copies that have been impossible for too long, once each; the caller cancels them. */
     List<Move> giveUp(long nowNanos) {
         List<Move> impossible = new ArrayList<>();
-        for (Started each : started.values()) {
-            if (each.isCancelled || nowNanos - each.possibleNanos < PATIENCE_NANOS)
+        for (Move each : executor.active()) {
+            Started known = Objects.requireNonNull(started.get(each.partition()));
+            if (known.isCancelled || nowNanos - known.possibleNanos < PATIENCE_NANOS)
                 continue;
-            each.isCancelled = true;
-            impossible.add(each.move);
+            known.isCancelled = true;
+            impossible.add(each);
         }
         return impossible;
     }
 
     /** Describes the copies for the brokers. */
     List<BalanceCopy> copies() {
-        return started.values().stream().map(each -> each.move).filter(Move::isCopy)
+        return executor.active().stream().filter(Move::isCopy)
                 .map(each -> BalanceCopy.newBuilder()
                         .setTopicIdHigh(each.partition().topicId().getMostSignificantBits())
                         .setTopicIdLow(each.partition().topicId().getLeastSignificantBits())
-                        .setPartition(each.partition().partition()).addAllAdded(each.added()).build())
+                        .setPartition(each.partition().partition()).addAllAdded(each.adding()).build())
                 .toList();
     }
 }

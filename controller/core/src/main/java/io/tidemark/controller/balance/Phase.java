@@ -8,6 +8,6 @@ sealed interface Phase {
     /** It waits for the reports of the brokers, to make a plan. */
     record Looking(long sinceNanos) implements Phase {}
 
-    /** It carries out a plan. */
-    record Moving(PlannedMoves plan) implements Phase {}
+    /** It carries out a plan of so many moves. */
+    record Moving(long sinceNanos, int planned) implements Phase {}
 }

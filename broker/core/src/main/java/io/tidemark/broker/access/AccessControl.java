@@ -12,6 +12,7 @@ import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.api.TopicRights;
 import io.tidemark.broker.net.ClientConnection;
+import io.tidemark.broker.net.ForwardingResponder;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.common.access.AccessRight;
@@ -259,7 +260,8 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
     }
 
     /** Closes the connection of a client that awaits no response, after its request was handled. */
-    private record ClosingResponder<R extends ApiMessage>(Responder<R> responder) implements Responder<R> {
+    private record ClosingResponder<R extends ApiMessage>(
+            Responder<R> responder) implements ForwardingResponder<R> {
         @Override
         public void respond(R response) {
             responder.closeConnection();
@@ -267,16 +269,6 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
 
         @Override
         public void respondNothing() {
-            responder.closeConnection();
-        }
-
-        @Override
-        public void releaseFrame() {
-            responder.releaseFrame();
-        }
-
-        @Override
-        public void closeConnection() {
             responder.closeConnection();
         }
     }

@@ -11,7 +11,9 @@ import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.api.TopicRights;
 import io.tidemark.broker.net.ClientConnection;
+import io.tidemark.broker.net.ForwardingResponder;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.net.SegmentRegion;
 import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -158,5 +160,23 @@ final class PluginAccessControl extends AccessControl {
     private RequestContext context(ClientConnection connection, RequestHeader header) {
         return plugin.context(header, connection.loginListenerName(), connection.principal(),
                 connection.remoteAddress());
+    }
+
+    /**
+     * Completes a response on a thread of the authorizer. If that fails, the connection is closed: a list without the
+     * resources that could not be checked would pass for complete.
+     */
+    private record PluginResponder<R extends ApiMessage>(AuthorizerPlugin plugin, Shard shard,
+            RequestContext request,
+            Responder<R> responder, UnaryOperator<R> completion) implements ForwardingResponder<R> {
+        @Override
+        public void respond(R response) {
+            Runnable withhold = () -> {
+                SegmentRegion.releaseAll(response);
+                responder.closeConnection();
+            };
+            shard.dispatch(() -> plugin.evaluate(shard, request, () -> completion.apply(response),
+                    completed -> completed.ifPresentOrElse(responder::respond, withhold)), withhold);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.api;
 
+import io.tidemark.broker.net.ForwardingResponder;
 import io.tidemark.broker.net.Responder;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -11,24 +12,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * @param completion returns the response for the client
  */
 public record CompletingResponder<R extends ApiMessage>(Responder<R> responder,
-        UnaryOperator<R> completion) implements Responder<R> {
+        UnaryOperator<R> completion) implements ForwardingResponder<R> {
     @Override
     public void respond(R response) {
         responder.respond(completion.apply(response));
-    }
-
-    @Override
-    public void respondNothing() {
-        responder.respondNothing();
-    }
-
-    @Override
-    public void releaseFrame() {
-        responder.releaseFrame();
-    }
-
-    @Override
-    public void closeConnection() {
-        responder.closeConnection();
     }
 }

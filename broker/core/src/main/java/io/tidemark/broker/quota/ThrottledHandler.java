@@ -2,6 +2,7 @@ package io.tidemark.broker.quota;
 
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.RequestHandler;
+import io.tidemark.broker.net.ForwardingResponder;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.quota.QuotaKind;
@@ -49,7 +50,7 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
     }
 
     /** A request of a client with a limit. Owned by the connection's shard. */
-    private final class ChargedRequest implements Responder<R> {
+    private final class ChargedRequest implements ForwardingResponder<R> {
         private final ApiRequest<Q> request;
         private final Responder<R> responder;
         private final @Nullable MeteredLimit own;
@@ -115,18 +116,8 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
         }
 
         @Override
-        public void respondNothing() {
-            responder.respondNothing();
-        }
-
-        @Override
-        public void releaseFrame() {
-            responder.releaseFrame();
-        }
-
-        @Override
-        public void closeConnection() {
-            responder.closeConnection();
+        public Responder<R> responder() {
+            return responder;
         }
     }
 }

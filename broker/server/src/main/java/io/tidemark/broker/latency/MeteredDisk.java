@@ -2,17 +2,24 @@ package io.tidemark.broker.latency;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.FileIdentity;
+import io.tidemark.common.port.ForwardingDisk;
+import io.tidemark.common.port.ForwardingDiskFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the operations that open or change files. {@link #syncFileSystem} is left out, since it takes long on a
  * healthy disk.
  */
-record MeteredDisk(Disk disk, DiskLatency latency) implements Disk {
+final class MeteredDisk extends ForwardingDisk {
+    private final DiskLatency latency;
+
+    MeteredDisk(Disk disk, DiskLatency latency) {
+        super(disk);
+        this.latency = latency;
+    }
+
     private DiskFile metered(Path file, OperationMeter.Call<DiskFile> open) throws IOException {
         DirectoryMeters meters = latency.metersOf(file);
         return new MeteredFile(meters.of(MeteredOperation.FILE).call(open), meters);
@@ -34,48 +41,13 @@ record MeteredDisk(Disk disk, DiskLatency latency) implements Disk {
     }
 
     @Override
-    public List<Disk.Entry> list(Path directory) throws IOException {
-        return disk.list(directory);
-    }
-
-    @Override
-    public List<String> names(Path directory) throws IOException {
-        return disk.names(directory);
-    }
-
-    @Override
-    public long size(Path file) throws IOException {
-        return disk.size(file);
-    }
-
-    @Override
-    public long modifiedMs(Path file) throws IOException {
-        return disk.modifiedMs(file);
-    }
-
-    @Override
     public void setModifiedMs(Path file, long timeMs) throws IOException {
         latency.metersOf(file).of(MeteredOperation.FILE).run(() -> disk.setModifiedMs(file, timeMs));
     }
 
     @Override
-    public FileIdentity identity(Path file) throws IOException {
-        return disk.identity(file);
-    }
-
-    @Override
-    public boolean exists(Path path) throws IOException {
-        return disk.exists(path);
-    }
-
-    @Override
     public void createDirectories(Path directory) throws IOException {
         latency.metersOf(directory).of(MeteredOperation.FILE).run(() -> disk.createDirectories(directory));
-    }
-
-    @Override
-    public void restrictToOwner(Path path) throws IOException {
-        disk.restrictToOwner(path);
     }
 
     @Override
@@ -98,38 +70,46 @@ record MeteredDisk(Disk disk, DiskLatency latency) implements Disk {
         latency.metersOf(directory).of(MeteredOperation.FSYNC).run(() -> disk.syncDirectory(directory));
     }
 
-    @Override
-    public boolean syncFileSystem(Path path) throws IOException {
-        return disk.syncFileSystem(path);
-    }
+    /**
+     * Measures the reads, writes and fsyncs of a file. {@link #writeBack} waits for megabytes by design, and
+     * {@link #transferTo} also depends on its target, so neither is measured.
+     */
+    static final class MeteredFile extends ForwardingDiskFile {
+        private final DirectoryMeters meters;
 
-    @Override
-    public long usableBytes(Path path) throws IOException {
-        return disk.usableBytes(path);
-    }
+        MeteredFile(DiskFile file, DirectoryMeters meters) {
+            super(file);
+            this.meters = meters;
+        }
 
-    @Override
-    public long totalBytes(Path path) throws IOException {
-        return disk.totalBytes(path);
-    }
+        @Override
+        public void append(ByteBuffer[] buffers, int from, int count) throws IOException {
+            meters.of(MeteredOperation.WRITE).run(() -> file.append(buffers, from, count));
+        }
 
-    @Override
-    public boolean isNameCached(Path path) {
-        return disk.isNameCached(path);
-    }
+        @Override
+        public void append(ByteBuffer buffer) throws IOException {
+            meters.of(MeteredOperation.WRITE).run(() -> file.append(buffer));
+        }
 
-    @Override
-    public String bootId() {
-        return disk.bootId();
-    }
+        @Override
+        public int read(ByteBuffer target, long position) throws IOException {
+            return meters.of(MeteredOperation.READ).call(() -> file.read(target, position));
+        }
 
-    @Override
-    public String mountId(Path path) {
-        return disk.mountId(path);
-    }
+        @Override
+        public void overwrite(ByteBuffer source, long position) throws IOException {
+            meters.of(MeteredOperation.WRITE).run(() -> file.overwrite(source, position));
+        }
 
-    @Override
-    public @Nullable Lock tryLock(Path lockFile) throws IOException {
-        return disk.tryLock(lockFile);
+        @Override
+        public void truncate(long size) throws IOException {
+            meters.of(MeteredOperation.FILE).run(() -> file.truncate(size));
+        }
+
+        @Override
+        public void force() throws IOException {
+            meters.of(MeteredOperation.FSYNC).run(() -> file.force());
+        }
     }
 }

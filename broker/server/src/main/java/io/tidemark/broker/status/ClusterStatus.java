@@ -5,6 +5,7 @@ import io.tidemark.broker.follow.LeaderContact;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -17,6 +18,8 @@ import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;
 import io.tidemark.common.status.TroubledPartition;
 import io.tidemark.common.status.UnavailableBroker;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.request.FollowerView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -165,8 +168,23 @@ public final class ClusterStatus {
         FanOut.<Map.Entry<ShardReplicas, List<Described>>, Boolean>run(ledHere.entrySet(),
                 (led, callback) -> led.getKey().shard().dispatch(() -> {
                     led.getValue()
-                            .forEach(each -> FollowerProgress.addTo(each.status(), each.id(), led.getKey()));
+                            .forEach(each -> addLag(each.status(), each.id(), led.getKey()));
                     callback.accept(true);
                 }, () -> callback.accept(false)), _ -> done.run());
+    }
+
+    /** Adds how far the replicas are behind, as their leader on this broker sees it. Called on the partition's shard. */
+    private static void addLag(TroubledPartition.Builder status, TopicIdPartition id,
+            ShardReplicas replicas) {
+        if (!(replicas.find(id) instanceof PartitionLookup.Hosted(Partition partition)))
+            return;
+        long logEndOffset = partition.log().logEndOffset();
+        for (FollowerView follower : partition.followers()) {
+            for (OutOfSyncReplica.Builder replica : status.getOutOfSyncBuilderList()) {
+                if (replica.getBrokerId() == follower.brokerId() && follower.logEndOffset() >= 0)
+                    replica.setLastFetchMs(follower.silentMs())
+                            .setLagRecords(Math.max(0, logEndOffset - follower.logEndOffset()));
+            }
+        }
     }
 }

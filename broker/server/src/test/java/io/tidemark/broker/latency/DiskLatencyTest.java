@@ -117,6 +117,6 @@ class DiskLatencyTest {
     @Test
     void noDefaultMethodHidesThatOfTheRealDisk() {
         assertThat(MeteredDisk.class.getMethods()).noneMatch(Method::isDefault);
-        assertThat(MeteredFile.class.getMethods()).noneMatch(Method::isDefault);
+        assertThat(MeteredDisk.MeteredFile.class.getMethods()).noneMatch(Method::isDefault);
     }
 }

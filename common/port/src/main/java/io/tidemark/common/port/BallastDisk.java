@@ -3,7 +3,6 @@ package io.tidemark.common.port;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * that has failed is completed. So a process can go on for a moment after other programs have filled the disk, or it has
  * done so itself faster than expected; and it can start on a full disk. Everything else is up to the disk below it.
  */
-public final class BallastDisk implements Disk {
+public final class BallastDisk extends ForwardingDisk {
     /** The name of the file in each directory. */
     public static final String FILE_NAME = ".tidemark_ballast";
 
@@ -33,8 +32,6 @@ public final class BallastDisk implements Disk {
         void run() throws IOException;
     }
 
-    private final Disk disk;
-
     private final Set<Path> directories = ConcurrentHashMap.newKeySet();
 
     /** How often ballast was deleted. */
@@ -43,7 +40,7 @@ public final class BallastDisk implements Disk {
 
     /** Creates a disk without ballast. */
     public BallastDisk(Disk disk) {
-        this.disk = disk;
+        super(disk);
     }
 
     /** Sets what runs after ballast was deleted, on the thread whose write has failed. It must not block. */
@@ -137,11 +134,6 @@ public final class BallastDisk implements Disk {
     }
 
     @Override
-    public void restrictToOwner(Path path) throws IOException {
-        disk.restrictToOwner(path);
-    }
-
-    @Override
     public void rename(Path from, Path to) throws IOException {
         completeStep(() -> disk.rename(from, to));
     }
@@ -180,89 +172,4 @@ public final class BallastDisk implements Disk {
     }
 
     // ---- other operations
-
-    @Override
-    public DiskFile openUncached(Path file) throws IOException {
-        return disk.openUncached(file);
-    }
-
-    @Override
-    public DiskFile createUncached(Path file) throws IOException {
-        return disk.createUncached(file);
-    }
-
-    @Override
-    public List<Entry> list(Path directory) throws IOException {
-        return disk.list(directory);
-    }
-
-    @Override
-    public List<String> names(Path directory) throws IOException {
-        return disk.names(directory);
-    }
-
-    @Override
-    public long size(Path file) throws IOException {
-        return disk.size(file);
-    }
-
-    @Override
-    public long modifiedMs(Path file) throws IOException {
-        return disk.modifiedMs(file);
-    }
-
-    @Override
-    public void setModifiedMs(Path file, long timeMs) throws IOException {
-        disk.setModifiedMs(file, timeMs);
-    }
-
-    @Override
-    public FileIdentity identity(Path file) throws IOException {
-        return disk.identity(file);
-    }
-
-    @Override
-    public boolean isNameCached(Path path) {
-        return disk.isNameCached(path);
-    }
-
-    @Override
-    public boolean exists(Path path) throws IOException {
-        return disk.exists(path);
-    }
-
-    @Override
-    public void delete(Path path) throws IOException {
-        disk.delete(path);
-    }
-
-    @Override
-    public void syncDirectory(Path directory) throws IOException {
-        disk.syncDirectory(directory);
-    }
-
-    @Override
-    public boolean syncFileSystem(Path path) throws IOException {
-        return disk.syncFileSystem(path);
-    }
-
-    @Override
-    public long usableBytes(Path path) throws IOException {
-        return disk.usableBytes(path);
-    }
-
-    @Override
-    public long totalBytes(Path path) throws IOException {
-        return disk.totalBytes(path);
-    }
-
-    @Override
-    public String mountId(Path path) {
-        return disk.mountId(path);
-    }
-
-    @Override
-    public String bootId() {
-        return disk.bootId();
-    }
 }

@@ -2,12 +2,9 @@ package io.tidemark.controller.balance;
 
 import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BalancePlanner;
+import io.tidemark.common.balance.MoveExecutor.Ended;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.balance.MoveExecutor.Ended;
-import io.tidemark.controller.balance.Phase.Looking;
-import io.tidemark.controller.balance.Phase.Moving;
-import io.tidemark.controller.balance.Phase.Resting;
 import io.tidemark.controller.call.BalanceDirective;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +55,7 @@ final class BalanceJob {
     /** @param activatedNanos when the controller became active: it first takes over what an earlier one has left */
     BalanceJob(long activatedNanos) {
         this.activatedNanos = activatedNanos;
-        phase = new Resting(activatedNanos + ADOPTION_NANOS);
+        phase = new Phase.Resting(activatedNanos + ADOPTION_NANOS);
     }
 
     BalanceStep step(Observation now) {
@@ -77,7 +74,7 @@ final class BalanceJob {
                 each, each.adding(), TimeUnit.NANOSECONDS.toSeconds(MovesUnderWay.PATIENCE_NANOS)));
         return new BalanceStep(starts, impossible.stream().map(Move::partition).toList(),
                 withoutPreferredLeader(ended.done(), now), directive(),
-                phase instanceof Looking(long since) ? OptionalLong.of(since) : OptionalLong.empty(),
+                phase instanceof Phase.Looking(long since) ? OptionalLong.of(since) : OptionalLong.empty(),
                 !now.settings().isEnabled() && underWay.isEmpty() && !isAdopting(now), nextMs(now));
     }
 
@@ -101,15 +98,15 @@ final class BalanceJob {
         lastSettings = now.settings();
         boolean isNew = before != null
                 && (!before.isEnabled() || !before.drained().equals(now.settings().drained()));
-        if (isNew && now.settings().isEnabled() && phase instanceof Resting)
-            phase = new Resting(now.nowNanos());
+        if (isNew && now.settings().isEnabled() && phase instanceof Phase.Resting)
+            phase = new Phase.Resting(now.nowNanos());
     }
 
     private List<Move> advance(Observation now, Ended<Move> ended) {
         return switch (phase) {
-            case Resting(long until) -> rest(now, until);
-            case Looking(long since) -> look(now, since);
-            case Moving plan -> move(now, plan, ended);
+            case Phase.Resting(long until) -> rest(now, until);
+            case Phase.Looking(long since) -> look(now, since);
+            case Phase.Moving plan -> move(now, plan, ended);
         };
     }
 
@@ -126,7 +123,7 @@ final class BalanceJob {
             obstacle("waiting for brokers " + expected + ", which are not running", "absent " + expected);
         } else {
             status = LOOKS;
-            phase = new Looking(now.nowNanos());
+            phase = new Phase.Looking(now.nowNanos());
         }
         return List.of();
     }
@@ -156,7 +153,7 @@ final class BalanceJob {
 
     private List<Move> look(Observation now, long sinceNanos) {
         if (!now.settings().isEnabled() || ofOthers(now) > 0 || !absent.expected(now).isEmpty()) {
-            phase = new Resting(now.nowNanos());
+            phase = new Phase.Resting(now.nowNanos());
             return List.of();
         }
         List<Integer> missing = now.running().stream().filter(each -> {
@@ -179,7 +176,7 @@ final class BalanceJob {
             obstacle("cannot drain all replicas: " + balanced.obstacles().getFirst(), "drain");
         if (balanced.moves().isEmpty()) {
             status = balanced.obstacles().isEmpty() ? "all brokers are balanced" : status;
-            phase = new Resting(now.nowNanos() + now.settings().intervalNanos());
+            phase = new Phase.Resting(now.nowNanos() + now.settings().intervalNanos());
             return List.of();
         }
         underWay.plan(balanced.moves(), now.image());
@@ -187,7 +184,7 @@ final class BalanceJob {
         LOG.info("Automatic balance: moving {} partitions, {} to copy; the first one {}", underWay.waiting(),
                 megabytes(balanced.bytesToCopy()), balanced.moves().getFirst().reason().text());
         pace = new BalancePace(now);
-        phase = new Moving(now.nowNanos(), underWay.waiting());
+        phase = new Phase.Moving(now.nowNanos(), underWay.waiting());
         return start(now);
     }
 
@@ -197,7 +194,7 @@ final class BalanceJob {
 
     // ---- moving
 
-    private List<Move> move(Observation now, Moving plan, Ended<Move> ended) {
+    private List<Move> move(Observation now, Phase.Moving plan, Ended<Move> ended) {
         moved += ended.done().size();
         if (!ended.replaced().isEmpty())
             giveUp(now, "a manual reassignment has cancelled or replaced the move of "
@@ -211,7 +208,7 @@ final class BalanceJob {
             LOG.info("Automatic balance: moved {} of {} partitions in {} s", moved, plan.planned(),
                     TimeUnit.NANOSECONDS.toSeconds(now.nowNanos() - plan.sinceNanos()));
             status = "has moved " + moved + " partitions";
-            phase = new Resting(now.nowNanos() + now.settings().intervalNanos());
+            phase = new Phase.Resting(now.nowNanos() + now.settings().intervalNanos());
         }
         return starts;
     }
@@ -253,8 +250,20 @@ final class BalanceJob {
     }
 
     private long nextMs(Observation now) {
-        if (!(phase instanceof Resting(long until)) || !underWay.isEmpty() || isAdopting(now))
+        if (!(phase instanceof Phase.Resting(long until)) || !underWay.isEmpty() || isAdopting(now))
             return STEP_MS;
         return Math.max(WAIT_MS, TimeUnit.NANOSECONDS.toMillis(until - now.nowNanos()));
+    }
+
+    /** What the automatic balance is doing. */
+    private sealed interface Phase {
+        /** It waits until it looks at the shares of the brokers again. */
+        record Resting(long untilNanos) implements Phase {}
+
+        /** It waits for the reports of the brokers, to make a plan. */
+        record Looking(long sinceNanos) implements Phase {}
+
+        /** It carries out a plan of so many moves. */
+        record Moving(long sinceNanos, int planned) implements Phase {}
     }
 }

@@ -9,7 +9,8 @@ import org.apache.kafka.common.TopicIdPartition;
  *
  * @param why what the move is for
  */
-record Move(TopicIdPartition partition, List<Integer> from, List<Integer> to, long bytes, String why) implements ReplicaMove {
+record Move(TopicIdPartition partition, List<Integer> from, List<Integer> to, long bytes,
+        String why) implements ReplicaMove {
     Move {
         from = List.copyOf(from);
         to = List.copyOf(to);

@@ -1,22 +1,19 @@
 package io.tidemark.controller.balance;
 
+import io.tidemark.common.balance.BalanceMove;
 import io.tidemark.common.balance.MoveExecutor;
 import io.tidemark.common.balance.MoveExecutor.Ended;
 import io.tidemark.common.balance.MoveExecutor.State;
-import io.tidemark.common.balance.BalanceMove;
-import java.util.HashMap;
-import java.util.Objects;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.controller.call.BalanceCopy;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -67,7 +64,8 @@ final class MovesUnderWay {
             TopicImage topic = image.topics().topic(each.partition().topic());
             if (topic != null)
                 moves.add(new Move(new TopicIdPartition(topic.id(), each.partition().number(), topic.name()),
-                        each.partition().replicas(), each.replicas(), each.partition().bytes(), each.reason().text()));
+                        each.partition().replicas(), each.replicas(), each.partition().bytes(),
+                        each.reason().text()));
         }
         executor.plan(moves);
     }
@@ -106,7 +104,8 @@ final class MovesUnderWay {
             return false;
         List<Integer> before = partition.replicas().stream()
                 .filter(each -> !partition.addingReplicas().contains(each)).boxed().toList();
-        executor.adopt(new Move(id, before, target(partition), 0, "the previous active controller started it"));
+        executor.adopt(
+                new Move(id, before, target(partition), 0, "the previous active controller started it"));
         started.put(id, new Started(now.nowNanos()));
         return true;
     }

@@ -5,6 +5,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.FileIdentity;
+import io.tidemark.common.port.ForwardingDisk;
 import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,15 +20,14 @@ import org.jspecify.annotations.Nullable;
  * The disk under a broker's log directories. It keeps the promises of {@link Disk}, except that a crash may lose a shard's
  * writes while their directory {@linkplain DirectoryWrites#isBlocked is blocked}. Safe on any thread.
  */
-public final class PacedDisk implements Disk {
-    private final Disk disk;
+public final class PacedDisk extends ForwardingDisk {
     /** In reverse order, so that a directory within another one comes first. */
     private final Map<Path, PacedDirectory> directories = new TreeMap<>(Comparator.reverseOrder());
 
     /** Queues the shards' writes only if there are several directories: without its only one, a shard has nothing to serve. */
     public PacedDisk(Disk disk, List<Path> paths, List<? extends Shard> shards, WriteLimits limits,
             Clock clock, FaultHandler faults) {
-        this.disk = disk;
+        super(disk);
         List<? extends Shard> queued = paths.size() > 1 ? shards : List.of();
         for (Path each : paths)
             directories.put(each.toAbsolutePath().normalize(),
@@ -133,45 +133,5 @@ public final class PacedDisk implements Disk {
     @Override
     public boolean syncFileSystem(Path path) throws IOException {
         return settled(path).syncFileSystem(path);
-    }
-
-    @Override
-    public void createDirectories(Path directory) throws IOException {
-        disk.createDirectories(directory);
-    }
-
-    @Override
-    public void restrictToOwner(Path path) throws IOException {
-        disk.restrictToOwner(path);
-    }
-
-    @Override
-    public long usableBytes(Path path) throws IOException {
-        return disk.usableBytes(path);
-    }
-
-    @Override
-    public long totalBytes(Path path) throws IOException {
-        return disk.totalBytes(path);
-    }
-
-    @Override
-    public @Nullable Lock tryLock(Path lockFile) throws IOException {
-        return disk.tryLock(lockFile);
-    }
-
-    @Override
-    public String bootId() {
-        return disk.bootId();
-    }
-
-    @Override
-    public String mountId(Path path) {
-        return disk.mountId(path);
-    }
-
-    @Override
-    public boolean isNameCached(Path path) {
-        return disk.isNameCached(path);
     }
 }

@@ -21,6 +21,7 @@
     <module>common/port</module>
     <module>common/core</module>
     <module>common/schema</module>
+    <module>common/admin</module>
     <module>replication/log</module>
     <module>replication/tier</module>
     <module>replication/partition</module>

@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-commands</artifactId>
+      <artifactId>tidemark-admin</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -10,16 +10,11 @@
   </parent>
   <artifactId>tidemark-commands</artifactId>
   <name>cli/commands</name>
-  <description>The commands for a running cluster, on Kafka's clients alone.</description>
+  <description>The commands for a running cluster: their arguments and their output.</description>
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-common</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-schema</artifactId>
+      <artifactId>tidemark-admin</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -53,6 +48,13 @@
         <dependency>
           <groupId>io.tidemark</groupId>
           <artifactId>tidemark-common</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.tidemark</groupId>
+          <artifactId>tidemark-admin</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -1,7 +1,7 @@
 @import io.tidemark.broker.console.access.AclPages
 @import io.tidemark.broker.console.web.Formats
-@import io.tidemark.cli.acls.AclList
 @import io.tidemark.common.access.AclNames
+@import io.tidemark.common.admin.access.AclList
 @param AclPages.AclTable view
 @template.ui.heading(title = "ACLs", actions = @`@if(view.hasAuthorizer())<a class="button primary change needs-cluster-alter" href="acl-add">Add ACLs</a>@endif`)
 @if(!view.hasAuthorizer())<p class="note warn">This cluster has no <code>authorizer.class.name</code>, so every client may do everything.</p>@endif

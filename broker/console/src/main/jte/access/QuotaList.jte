@@ -1,7 +1,7 @@
 @import io.tidemark.broker.console.access.QuotaPages.QuotaList
 @import io.tidemark.broker.console.web.Formats
-@import io.tidemark.cli.quotas.QuotaEntities
-@import io.tidemark.cli.quotas.QuotaValue
+@import io.tidemark.common.admin.access.QuotaEntities
+@import io.tidemark.common.admin.access.QuotaValue
 @param QuotaList view
 @template.ui.heading(title = "Quotas", actions = @`<a class="button primary change needs-cluster-alter-configs" href="quota-set">Set quota</a>`)
 @template.ui.filter(here = view.quotas().here())

@@ -2,8 +2,8 @@
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
 @import io.tidemark.broker.console.web.MenuItem
-@import io.tidemark.cli.acls.AclList
 @import io.tidemark.common.access.AclNames
+@import io.tidemark.common.admin.access.AclList
 @param AclPages.RemoveAclForm view
 !{var entry = view.acl().entry();}
 @template.ui.heading(title = "Remove an ACL", parent = MenuItem.ACLS)

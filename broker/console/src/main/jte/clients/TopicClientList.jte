@@ -1,6 +1,6 @@
 @import io.tidemark.broker.console.clients.ClientPages.TopicClientList
 @import io.tidemark.broker.console.web.Formats
-@import io.tidemark.cli.clients.ClusterClients
+@import io.tidemark.common.admin.cluster.ClusterClients
 @param TopicClientList view
 @template.ui.topicHeading(view.topic(), "Clients")
 @template.ui.live(id = "clients", source = view.clients().here(), everyMs = 3000, content = @`

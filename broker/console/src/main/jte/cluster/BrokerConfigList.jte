@@ -1,7 +1,7 @@
 @import io.tidemark.broker.console.cluster.BrokerConfigList
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.MenuItem
-@import io.tidemark.cli.show.ConsoleText
+@import io.tidemark.common.admin.text.ConsoleText
 @param BrokerConfigList view
 @template.ui.heading(title = "Settings of broker " + view.broker(), parent = MenuItem.NODES)
 @template.ui.filter(here = view.entries().here())

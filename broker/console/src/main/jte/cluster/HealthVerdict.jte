@@ -1,17 +1,17 @@
 @import io.tidemark.broker.console.cluster.OverviewPages.HealthVerdict
 @import io.tidemark.broker.console.web.Href
-@import io.tidemark.cli.health.HealthFinding
+@import io.tidemark.common.admin.health.HealthFinding
 @param HealthVerdict view
-!{var status = view.status(); boolean isWell = HealthFinding.isWell(status.findings());}
+!{boolean isWell = HealthFinding.isWell(view.findings());}
 @template.ui.live(id = "health", source = Href.to("overview-health"), everyMs = view.againInMs(), content = @`
   <section class="card">
     <h2 class="verdict ${isWell ? "good" : "bad"}">The cluster is ${isWell ? "healthy" : "not healthy"}</h2>
     <dl class="facts">
-      <dt>Controllers</dt><dd>${status.controllers()}</dd>
-      <dt>Partitions</dt><dd>${status.partitions()}</dd>
-      <dt>Cluster id</dt><dd class="mono">${status.cluster().clusterId()}</dd>
+      <dt>Controllers</dt><dd>${view.diagnosis().controllerSummary()}</dd>
+      <dt>Partitions</dt><dd>${view.diagnosis().partitionSummary()}</dd>
+      <dt>Cluster id</dt><dd class="mono">${view.cluster().clusterId()}</dd>
     </dl>
-    @template.cluster.findings(status.findings())
-    @for(String each : status.cluster().unread())<p class="muted">${each}</p>@endfor
+    @template.cluster.findings(view.findings())
+    @for(String each : view.cluster().unread())<p class="muted">${each}</p>@endfor
   </section>
 `)

@@ -1,8 +1,8 @@
 @import io.tidemark.broker.console.cluster.OverviewPages.NodeList
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
-@import io.tidemark.cli.health.BrokerCondition
-@import io.tidemark.cli.health.ObservedQuorum
+@import io.tidemark.common.admin.health.BrokerCondition
+@import io.tidemark.common.admin.health.ObservedQuorum
 @param NodeList view
 @template.ui.heading(title = "Nodes")
 @template.ui.live(id = "nodes", source = Href.to("nodes"), everyMs = 5000, content = @`

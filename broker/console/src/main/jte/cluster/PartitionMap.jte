@@ -1,6 +1,6 @@
 @import io.tidemark.broker.console.cluster.PartitionMap
 @import io.tidemark.broker.console.web.Href
-@import io.tidemark.cli.show.BrokerIdList
+@import io.tidemark.common.admin.text.BrokerIdList
 @param PartitionMap view
 @template.ui.heading(title = "Partitions")
 @template.ui.filter(here = view.topics().here(), label = "Filter by topic", more = @`<span class="map muted"><b>0</b> leader <i>0</i> in sync <s>0</s> out of sync</span>`)

@@ -1,6 +1,6 @@
-@import io.tidemark.cli.health.HealthFinding
-@import io.tidemark.cli.health.Severity
-@import io.tidemark.cli.show.ConsoleText
+@import io.tidemark.common.admin.health.HealthFinding
+@import io.tidemark.common.admin.health.Severity
+@import io.tidemark.common.admin.text.ConsoleText
 @import java.util.List
 @param List<HealthFinding> findings
 @for(HealthFinding each : findings)

@@ -4,7 +4,7 @@
 @import io.tidemark.broker.console.web.MenuItem
 @import io.tidemark.broker.console.web.Paged
 @import io.tidemark.broker.console.web.Replies
-@import io.tidemark.cli.groups.kind.RecordsInFlight
+@import io.tidemark.common.admin.groups.RecordsInFlight
 @param GroupDetails view
 !{var group = view.membership();}
 @template.ui.chartScripts()

@@ -1,7 +1,7 @@
 @import io.tidemark.broker.console.moves.BalancePages.BalanceDetails
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
-@import io.tidemark.cli.show.BrokerIdList
+@import io.tidemark.common.admin.text.BrokerIdList
 @param BalanceDetails view
 @template.moves.heading("Balance")
 <h2>Brokers, now and when balanced</h2>

@@ -1,7 +1,7 @@
 @import io.tidemark.broker.console.moves.ReassignmentPages.ReassignmentList
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
-@import io.tidemark.cli.show.BrokerIdList
+@import io.tidemark.common.admin.text.BrokerIdList
 @param ReassignmentList view
 @template.moves.heading("In progress")
 @template.ui.live(id = "moves", source = view.moves().here(), content = @`

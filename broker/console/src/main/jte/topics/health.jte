@@ -1,4 +1,4 @@
-@import io.tidemark.cli.topics.TopicSummary
+@import io.tidemark.common.admin.cluster.TopicSummary
 @param TopicSummary topic
 @if(topic.withoutLeader() > 0)
   <span class="badge bad">${topic.withoutLeader()} without a leader</span>

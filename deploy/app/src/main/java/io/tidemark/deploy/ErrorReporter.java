@@ -1,7 +1,7 @@
 package io.tidemark.deploy;
 
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.config.key.NearestName;
 import java.io.PrintWriter;
 import java.util.HashMap;

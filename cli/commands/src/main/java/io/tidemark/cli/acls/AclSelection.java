@@ -1,6 +1,9 @@
 package io.tidemark.cli.acls;
 
+import io.tidemark.cli.Converters;
 import io.tidemark.common.access.AclNames;
+import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.access.ResourceOperations;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -34,7 +37,7 @@ final class AclSelection {
     private List<String> users = List.of();
 
     @Option(names = {"-o",
-        "--operation"}, paramLabel = "NAME", converter = ResourceOperations.class, completionCandidates = ResourceOperations.class, description = "Read, Write, Describe ...; All includes every other. Repeatable.")
+        "--operation"}, paramLabel = "NAME", converter = Converters.ToOperation.class, completionCandidates = Converters.ToOperation.class, description = "Read, Write, Describe ...; All includes every other. Repeatable.")
     private List<AclOperation> operations = List.of();
 
     @Option(names = "--producer", description = "The ACLs that a producer needs; use with --topic and, for transactions, "

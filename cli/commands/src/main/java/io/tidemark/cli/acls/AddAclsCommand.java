@@ -1,8 +1,9 @@
 package io.tidemark.cli.acls;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +40,7 @@ final class AddAclsCommand extends ConnectingCommand {
             return 0;
         }
         out().println((isDryRun ? "This would add " : "Added ") + added.count() + ":");
-        added.print(out(), "  ");
+        AclsCommand.print(added, out(), "  ");
         return 0;
     }
 }

@@ -1,12 +1,15 @@
 package io.tidemark.cli.acls;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.access.AclNames;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.JsonLines;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.resource.PatternType;
@@ -37,10 +40,10 @@ final class ListAclsCommand extends ConnectingCommand {
         AclList acls = options
                 .query(client -> AclList.of(read(client).stream().filter(this::countsForUser).toList()));
         if (json) {
-            acls.printJson(new JsonLines(out()));
+            printJson(acls, new JsonLines(out()));
             return 0;
         }
-        acls.print(out(), "");
+        AclsCommand.print(acls, out(), "");
         out().println(acls.acls().isEmpty() ? "No ACLs" : acls.count());
         return 0;
     }
@@ -59,5 +62,15 @@ final class ListAclsCommand extends ConnectingCommand {
     private boolean countsForUser(AclBinding acl) {
         return user == null || List.of(AclSelection.principal(user), AclSelection.principal("*"))
                 .contains(acl.entry().principal());
+    }
+
+    private static void printJson(AclList acls, JsonLines lines) {
+        record Line(String principal, String permission, String operation, String resourceType,
+                String resource, String pattern, String host) {}
+        for (AclBinding each : acls.acls())
+            lines.write(new Line(each.entry().principal(), AclList.permission(each),
+                    AclNames.of(each.entry().operation()), AclNames.of(each.pattern().resourceType()),
+                    each.pattern().name(), each.pattern().patternType().name().toLowerCase(Locale.ROOT),
+                    each.entry().host()));
     }
 }

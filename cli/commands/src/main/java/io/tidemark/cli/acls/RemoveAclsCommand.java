@@ -1,8 +1,9 @@
 package io.tidemark.cli.acls;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.List;
 import java.util.stream.Gatherers;
 import org.apache.kafka.common.acl.AclBinding;
@@ -40,7 +41,7 @@ final class RemoveAclsCommand extends ConnectingCommand {
                 remove(clusterClient, removed.acls());
         }
         out().println((isDryRun ? "This would remove " : "Removed ") + removed.count() + ":");
-        removed.print(out(), "  ");
+        AclsCommand.print(removed, out(), "  ");
         return 0;
     }
 

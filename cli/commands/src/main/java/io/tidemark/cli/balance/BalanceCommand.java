@@ -1,14 +1,16 @@
 package io.tidemark.cli.balance;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.reassign.BrokerDrain;
 import io.tidemark.cli.reassign.BrokerDrain.ShownPlan;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.BalanceInputs;
+import io.tidemark.common.admin.plan.LoadSample;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.balance.CopyRateControl;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.balance;
 
-import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.reassign.PlanView;
-import io.tidemark.cli.show.BrokerIdList;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.text.BrokerIdList;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.Durations;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.balance.BalanceMove;
 import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BrokerShare;

@@ -1,7 +1,8 @@
 package io.tidemark.cli.balance;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.BrokerLatency;
 import io.tidemark.common.port.Clock;
 import java.util.HashMap;
 import java.util.Map;

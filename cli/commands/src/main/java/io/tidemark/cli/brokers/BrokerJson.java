@@ -1,7 +1,7 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.layout.BrokerStorage;
-import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.common.admin.plan.BrokerStorage;
+import io.tidemark.common.admin.text.JsonLines.Inline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.layout.BrokerStorage;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.show.BrokerIdList;
+import io.tidemark.common.admin.plan.BrokerStorage;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.text.BrokerIdList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.CommandGroup;
-import io.tidemark.cli.layout.ObservedLayout;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.plan.ObservedLayout;
 import picocli.CommandLine.Command;
 
 /** The parent of the commands about brokers. */

@@ -1,8 +1,8 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.health.Wording;
-import io.tidemark.cli.health.read.SafetyReader;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.health.read.SafetyReader;
+import io.tidemark.common.admin.text.Wording;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.health.read.SafetyReader;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.health.read.SafetyReader;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

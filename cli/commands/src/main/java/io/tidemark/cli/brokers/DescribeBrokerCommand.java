@@ -1,13 +1,13 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.layout.BrokerStorage;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.plan.BrokerStorage;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.layout.PlanGoal;
 import io.tidemark.cli.reassign.BrokerDrain;
 import io.tidemark.cli.reassign.BrokerDrain.ShownPlan;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.plan.PlanGoal;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

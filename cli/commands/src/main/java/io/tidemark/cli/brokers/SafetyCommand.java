@@ -1,12 +1,12 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.cluster.ClusterWait;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.health.read.SafetyReader;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.health.read.SafetyReader;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -16,7 +16,7 @@ abstract class SafetyCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;
 
-    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Wait up to this long, such as 60s, until the answer is yes.")
+    @Option(names = "--wait", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Wait up to this long, such as 60s, until the answer is yes.")
     private Duration patience = Duration.ZERO;
 
     /** Names the operation, such as "stop node 3". */

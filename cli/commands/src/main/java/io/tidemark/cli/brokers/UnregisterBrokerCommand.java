@@ -1,12 +1,12 @@
 package io.tidemark.cli.brokers;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.cluster.ClusterWait;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
@@ -27,7 +27,7 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
     @Option(names = "--if-exists", description = "Succeed if the cluster has no such broker.")
     private boolean mayBeAbsent;
 
-    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Keep trying for this long, such as 60s, while the broker is stopping.")
+    @Option(names = "--wait", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Keep trying for this long, such as 60s, while the broker is stopping.")
     private Duration patience = Duration.ZERO;
 
     @Override

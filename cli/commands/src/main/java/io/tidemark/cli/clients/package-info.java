@@ -1,5 +1,5 @@
 /**
- * Who is connected to the brokers, and who uses a topic, for the command and the console. Each broker reports its own
+ * {@code tidemark clients}: shows who is connected to the brokers, and who uses a topic. Each broker reports its own
  * clients in NodeStatus.
  */
 @NullMarked

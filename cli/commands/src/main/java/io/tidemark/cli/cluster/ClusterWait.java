@@ -1,8 +1,9 @@
 package io.tidemark.cli.cluster;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.PollingPause;
+import io.tidemark.common.admin.cluster.RepeatableRequest;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.tidemark.cli.cluster;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 /**
- * Connects commands to a cluster: the options, Kafka's clients, and messages for their exceptions. Called by a
- * command's main thread; blocks until the cluster has responded or a timeout passes.
+ * The options and profiles that tell a command how to connect to a cluster, and the wait for a cluster that is not
+ * ready yet. Owned by the command's main thread.
  */
 @NullMarked
 package io.tidemark.cli.cluster;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.completion;
 
-import io.tidemark.cli.ShellWord;
+import io.tidemark.common.admin.text.ShellWord;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

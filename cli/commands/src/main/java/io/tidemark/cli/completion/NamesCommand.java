@@ -1,10 +1,10 @@
 package io.tidemark.cli.completion;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryOption;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.registry.RegistryClient;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

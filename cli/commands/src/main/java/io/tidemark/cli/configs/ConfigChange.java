@@ -1,9 +1,9 @@
 package io.tidemark.cli.configs;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import java.io.PrintWriter;

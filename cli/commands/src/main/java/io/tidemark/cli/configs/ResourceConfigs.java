@@ -1,9 +1,9 @@
 package io.tidemark.cli.configs;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines.Key;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines.Key;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

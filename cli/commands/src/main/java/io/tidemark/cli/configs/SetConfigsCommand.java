@@ -1,8 +1,8 @@
 package io.tidemark.cli.configs;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.configs;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;

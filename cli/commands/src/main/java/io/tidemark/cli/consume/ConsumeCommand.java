@@ -1,18 +1,18 @@
 package io.tidemark.cli.consume;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.Position;
-import io.tidemark.cli.cluster.Position.End;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.show.Terminal;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.cluster.Position.End;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     @Option(names = "--group", paramLabel = "G", description = "Read as a member of this group.")
     private @Nullable String group;
 
-    @Option(names = "--from", paramLabel = "POSITION", defaultValue = "earliest", converter = Position.Converter.class, description = "Where to begin: "
+    @Option(names = "--from", paramLabel = "POSITION", defaultValue = "earliest", converter = Converters.ToPosition.class, description = "Where to begin: "
             + Position.FORMS
             + " (default: earliest). With --group only earliest or latest, and only where the group has no offset.")
     private Position from;
@@ -76,10 +76,10 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     @Option(names = "--until-end", description = "Stop at the end offsets that the partitions had at the start.")
     private boolean untilEnd;
 
-    @Option(names = "--until", paramLabel = "POSITION", converter = Position.Converter.class, description = "Stop before this position, at the latest as --until-end does.")
+    @Option(names = "--until", paramLabel = "POSITION", converter = Converters.ToPosition.class, description = "Stop before this position, at the latest as --until-end does.")
     private @Nullable Position until;
 
-    @Option(names = "--timeout", paramLabel = "TIME", converter = Durations.class, description = "Stop when no record has arrived for this long, such as 30s.")
+    @Option(names = "--timeout", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Stop when no record has arrived for this long, such as 30s.")
     private Duration timeout = ConsumeLimits.FOREVER;
 
     @Option(names = "--keys", description = "Print the key and a tab before each value.")

@@ -1,8 +1,8 @@
 package io.tidemark.cli.consume;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.record.RecordPart;
-import io.tidemark.cli.registry.TaggedPayload;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.registry.TaggedPayload;
 import java.io.PrintWriter;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 

@@ -1,11 +1,11 @@
 package io.tidemark.cli.consume;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.record.RecordPart;
-import io.tidemark.cli.registry.PayloadDecoder;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryOption;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.registry.PayloadDecoder;
+import io.tidemark.common.admin.registry.RegistryClient;
 import java.io.PrintWriter;
 import java.util.EnumMap;
 import java.util.EnumSet;

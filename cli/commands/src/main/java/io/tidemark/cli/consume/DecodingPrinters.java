@@ -1,15 +1,15 @@
 package io.tidemark.cli.consume;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.record.RecordJson;
-import io.tidemark.cli.record.RecordJson.HeaderJson;
-import io.tidemark.cli.record.RecordPart;
-import io.tidemark.cli.registry.PayloadDecoder;
-import io.tidemark.cli.registry.PayloadDecoder.DecodedPayload;
-import io.tidemark.cli.registry.TaggedPayload;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.OmitNull;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.RecordJson;
+import io.tidemark.common.admin.records.RecordJson.HeaderJson;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.registry.PayloadDecoder;
+import io.tidemark.common.admin.registry.PayloadDecoder.DecodedPayload;
+import io.tidemark.common.admin.registry.TaggedPayload;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.OmitNull;
 import io.tidemark.common.schema.InvalidPayloadException;
 import java.io.PrintWriter;
 import java.util.List;

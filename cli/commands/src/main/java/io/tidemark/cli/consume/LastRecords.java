@@ -1,6 +1,6 @@
 package io.tidemark.cli.consume;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.consume;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.record.RecordJson;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.RecordJson;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.features;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

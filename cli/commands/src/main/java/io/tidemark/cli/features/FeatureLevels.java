@@ -1,8 +1,8 @@
 package io.tidemark.cli.features;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.TreeMap;

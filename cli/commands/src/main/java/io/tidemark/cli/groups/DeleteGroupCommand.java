@@ -1,16 +1,16 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.groups.kind.GroupOffsets;
-import io.tidemark.cli.groups.kind.KnownGroup;
-import io.tidemark.cli.groups.kind.KnownGroup.Consumers;
-import io.tidemark.cli.groups.kind.KnownGroup.Share;
-import io.tidemark.cli.groups.kind.KnownGroup.Streams;
-import io.tidemark.cli.groups.kind.ShareGroupOffsets;
-import io.tidemark.cli.groups.kind.StreamsTopics;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.groups.GroupOffsets;
+import io.tidemark.common.admin.groups.KnownGroup;
+import io.tidemark.common.admin.groups.KnownGroup.Consumers;
+import io.tidemark.common.admin.groups.KnownGroup.Share;
+import io.tidemark.common.admin.groups.KnownGroup.Streams;
+import io.tidemark.common.admin.groups.ShareGroupOffsets;
+import io.tidemark.common.admin.groups.StreamsTopics;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;

@@ -1,10 +1,11 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.ShellWord;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.groups.StoredOffsets;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.ShellWord;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;

@@ -1,15 +1,15 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.MetadataFreshness;
-import io.tidemark.cli.groups.kind.KnownGroup;
-import io.tidemark.cli.groups.kind.KnownGroup.Consumers;
-import io.tidemark.cli.groups.kind.KnownGroup.Share;
-import io.tidemark.cli.groups.kind.KnownGroup.Streams;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.MetadataFreshness;
+import io.tidemark.common.admin.groups.KnownGroup;
+import io.tidemark.common.admin.groups.KnownGroup.Consumers;
+import io.tidemark.common.admin.groups.KnownGroup.Share;
+import io.tidemark.common.admin.groups.KnownGroup.Streams;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.port.SystemClock;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;

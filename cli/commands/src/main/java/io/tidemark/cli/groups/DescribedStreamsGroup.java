@@ -1,12 +1,12 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
-import io.tidemark.cli.groups.kind.StreamsTopics;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.groups.StreamsTopics;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;

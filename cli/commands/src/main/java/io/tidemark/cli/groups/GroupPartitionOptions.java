@@ -1,7 +1,7 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;

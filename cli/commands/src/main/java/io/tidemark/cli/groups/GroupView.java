@@ -1,7 +1,7 @@
 package io.tidemark.cli.groups;
 
 import io.tidemark.cli.groups.TimeLag.NextRecord;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandGroup;
-import io.tidemark.cli.redrive.RedriveCommand;
 import picocli.CommandLine.Command;
 
 /** The parent of the commands about groups. */

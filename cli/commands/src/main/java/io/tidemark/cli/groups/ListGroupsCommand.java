@@ -1,15 +1,15 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.MetadataFreshness;
-import io.tidemark.cli.groups.progress.ProgressReader;
-import io.tidemark.cli.groups.progress.TotalLag;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.MetadataFreshness;
+import io.tidemark.common.admin.groups.ProgressReader;
+import io.tidemark.common.admin.groups.TotalLag;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.TopicPartitions;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,14 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.Position;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.groups.StoredOffsets;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +41,7 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
     @Parameters(paramLabel = "NAME")
     private String name;
 
-    @Option(names = "--to", paramLabel = "POSITION", converter = Position.Converter.class, description = Position.FORMS
+    @Option(names = "--to", paramLabel = "POSITION", converter = Converters.ToPosition.class, description = Position.FORMS
             + ".")
     private @Nullable Position to;
 

@@ -1,7 +1,7 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.port.Clock;
 import java.time.Duration;
 import java.util.Comparator;

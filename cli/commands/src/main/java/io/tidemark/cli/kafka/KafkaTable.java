@@ -1,6 +1,6 @@
 package io.tidemark.cli.kafka;
 
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,8 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.MirrorReport;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import java.util.ArrayList;
 import java.util.List;

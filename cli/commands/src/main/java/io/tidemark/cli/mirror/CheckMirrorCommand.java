@@ -1,7 +1,10 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.Discrepancy;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.SourceCheck;
+import io.tidemark.common.admin.text.JsonLines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +33,7 @@ final class CheckMirrorCommand extends TargetCommand {
         if (json)
             new JsonLines(out()).write(check);
         else
-            check.print(out());
+            MirrorOutput.print(check, out());
         return check.findings().stream().anyMatch(Discrepancy::needsOperator) ? 1 : 0;
     }
 }

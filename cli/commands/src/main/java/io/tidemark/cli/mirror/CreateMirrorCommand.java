@@ -1,6 +1,8 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.SourceCheck;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +22,7 @@ final class CreateMirrorCommand extends MirrorChangeCommand {
     int run(MirrorClient mirrors) throws CommandException {
         MirrorChanged definition = source.applyTo(options.applyTo(DefinitionOptions.defaults(name)));
         SourceCheck check = mirrors.check(definition);
-        check.print(out());
+        MirrorOutput.print(check, out());
         if (!dryRun)
             mirrors.create(definition.toBuilder().setSourceClusterId(check.sourceClusterId()).build());
         conclude("created");

@@ -1,6 +1,6 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.show.DataSize;
+import io.tidemark.cli.Converters;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +42,7 @@ final class DefinitionOptions {
         given.put(MirrorChanged.COPIES_ACCESS_FIELD_NUMBER, copies);
     }
 
-    @Option(names = "--throttle", paramLabel = "SIZE", converter = DataSize.class, description = "How much all brokers together fetch per second, such as 50MB; 0 for no limit.")
+    @Option(names = "--throttle", paramLabel = "SIZE", converter = Converters.ToSize.class, description = "How much all brokers together fetch per second, such as 50MB; 0 for no limit.")
     void throttle(long bytesPerSecond) {
         given.put(MirrorChanged.MAX_BYTES_PER_SECOND_FIELD_NUMBER, bytesPerSecond);
     }

@@ -1,7 +1,8 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorDeletion;
 import io.tidemark.common.mirror.MirroredTopicDescription;

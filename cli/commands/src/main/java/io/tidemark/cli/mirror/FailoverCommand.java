@@ -1,9 +1,14 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.health.Wording;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.CopiedPartition;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.MirrorReport;
+import io.tidemark.common.admin.mirror.MirrorView;
+import io.tidemark.common.admin.mirror.OptionalNumbers;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Wording;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +34,7 @@ final class FailoverCommand extends MirrorChangeCommand {
         if (json)
             new JsonLines(out()).write(MirrorReport.of(view));
         else
-            MirrorReport.of(view).print(out());
+            MirrorOutput.print(MirrorReport.of(view), out());
         note(missing(view.partitions()));
         note("Open transactions are aborted. One whose commit has reached only some partitions here stays partly visible.");
         if (dryRun)

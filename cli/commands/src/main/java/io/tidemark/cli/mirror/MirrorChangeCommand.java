@@ -1,6 +1,6 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.text.ConsoleText;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

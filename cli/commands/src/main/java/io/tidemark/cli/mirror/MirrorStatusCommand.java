@@ -1,8 +1,11 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.Converters;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.MirrorReport;
+import io.tidemark.common.admin.mirror.MirrorView;
+import io.tidemark.common.admin.text.JsonLines;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +28,7 @@ final class MirrorStatusCommand extends TargetCommand {
     @Mixin
     private TopicFilterOption topics;
 
-    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Wait up to this long for exit code 0.")
+    @Option(names = "--wait", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Wait up to this long for exit code 0.")
     private Duration limit = Duration.ZERO;
 
     @Option(names = "--json", description = "One JSON object per line for each mirror; what is unknown is null.")
@@ -42,9 +45,9 @@ final class MirrorStatusCommand extends TargetCommand {
         if (json)
             reports.forEach(new JsonLines(out())::write);
         else if (name == null)
-            MirrorReport.printList(reports, out());
+            MirrorOutput.printList(reports, out());
         else
-            reports.getFirst().print(out());
+            MirrorOutput.print(reports.getFirst(), out());
         return areHealthy(reports) ? 0 : 1;
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
 import picocli.CommandLine.Command;
 
 /** Suspends a mirror. */

@@ -1,7 +1,7 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.show.PemBlock;
+import io.tidemark.common.admin.CommandException;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;

@@ -1,11 +1,17 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.show.Progress;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.CopiedPartition;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.MirrorView;
+import io.tidemark.common.admin.mirror.PromotionObstacle;
+import io.tidemark.common.admin.mirror.PromotionWait;
+import io.tidemark.common.admin.mirror.SourceEnds;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
@@ -32,10 +38,10 @@ final class PromoteCommand extends MirrorChangeCommand {
     @Option(names = "--yes", description = "Confirm that the copying of these topics ends for good.")
     private boolean isSure;
 
-    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Give up after this time (default: 10m).")
+    @Option(names = "--wait", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Give up after this time (default: 10m).")
     private Duration limit = Duration.ofMinutes(10);
 
-    @Option(names = "--quiet-period", paramLabel = "TIME", converter = Durations.class, description = "Writers count as stopped after this time without a write (default: 1s).")
+    @Option(names = "--quiet-period", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Writers count as stopped after this time without a write (default: 1s).")
     private Duration quiet = Duration.ofSeconds(1);
 
     @Option(names = "--accept-findings", description = "Promote in spite of blocking findings. Lag and copies that differ are never accepted.")
@@ -66,7 +72,7 @@ final class PromoteCommand extends MirrorChangeCommand {
             // The offsets are stored nowhere else.
             print(wait);
         }
-        wait.view().findings().forEach(each -> each.print(err()));
+        wait.view().findings().forEach(each -> MirrorOutput.print(each, err()));
         requireNoLaterWrites(mirrors, wait);
         return 0;
     }
@@ -82,7 +88,7 @@ final class PromoteCommand extends MirrorChangeCommand {
                 .forEach(each -> note((each.isLasting() ? "Blocked: " : "Would wait: ") + each.text()));
         if (dryRun)
             wait.view().findings().stream().filter(each -> !each.blocking())
-                    .forEach(each -> each.print(err()));
+                    .forEach(each -> MirrorOutput.print(each, err()));
         warnOfDeletedRecords(wait);
         return obstacles;
     }
@@ -145,8 +151,8 @@ final class PromoteCommand extends MirrorChangeCommand {
         List<TopicPartition> written = later.changedSince(wait.source());
         written.forEach(each -> note(
                 "WARNING: %s was promoted at offset %s, and now ends at %s at the source".formatted(each,
-                        OptionalNumbers.number(wait.source().highWatermark(each)),
-                        OptionalNumbers.number(later.highWatermark(each)))));
+                        MirrorOutput.number(wait.source().highWatermark(each)),
+                        MirrorOutput.number(later.highWatermark(each)))));
         if (!written.isEmpty())
             throw new CommandException(
                     "The topics are promoted, but THE SOURCE GOT LATER WRITES, which may be missing here; stop its"

@@ -1,7 +1,10 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.MirrorView;
+import io.tidemark.common.admin.mirror.SourceEnds;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorRecopy;
 import java.util.List;

@@ -1,8 +1,11 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.CopiedPartition;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.MirrorView;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.CopyAdjustments;

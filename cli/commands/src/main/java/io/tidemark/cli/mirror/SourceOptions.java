@@ -1,9 +1,9 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import java.nio.file.Path;

@@ -1,11 +1,12 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;

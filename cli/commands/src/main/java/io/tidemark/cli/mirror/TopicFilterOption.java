@@ -1,6 +1,6 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,11 +1,14 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.show.Progress;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.CopiedPartition;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.MirrorView;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyVerification;
 import io.tidemark.common.port.SystemClock;
@@ -45,7 +48,7 @@ final class VerifyMirrorCommand extends TargetCommand {
     @Mixin
     private TopicFilterOption topics;
 
-    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Stop waiting for the result after this time (default: 24h).")
+    @Option(names = "--wait", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Stop waiting for the result after this time (default: 24h).")
     private Duration limit = Duration.ofHours(24);
 
     @Option(names = "--json", description = "One JSON object per line for each partition.")

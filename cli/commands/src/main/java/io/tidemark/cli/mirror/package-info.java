@@ -1,7 +1,6 @@
 /**
- * {@code tidemark mirror}: defines mirrors, shows their progress, and decides when a promotion loses nothing. The
- * commands ask every broker of this cluster and join the answers; the nodes talk to the source. Owned by the command's
- * main thread.
+ * {@code tidemark mirror}: defines mirrors, shows their progress, and promotes, verifies and reverses them. Owned by
+ * the command's main thread.
  */
 @NullMarked
 package io.tidemark.cli.mirror;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.perf.LoadGenerator.Source;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.cluster.Durations;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +20,10 @@ final class LoadOptions {
     @Option(names = "--records", paramLabel = "N", description = "Stop after N records.")
     private @Nullable Long records;
 
-    @Option(names = "--duration", paramLabel = "TIME", converter = Durations.class, description = "Stop after this time (default: 10s, without --records).")
+    @Option(names = "--duration", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Stop after this time (default: 10s, without --records).")
     private @Nullable Duration duration;
 
-    @Option(names = "--warm-up", paramLabel = "TIME", defaultValue = "2s", converter = Durations.class, description = "First send for this time without measuring (default: 2s).")
+    @Option(names = "--warm-up", paramLabel = "TIME", defaultValue = "2s", converter = Converters.ToDuration.class, description = "First send for this time without measuring (default: 2s).")
     private Duration warmUp;
 
     @Option(names = "--rate", paramLabel = "N", description = "Records per second, of all producers together.")

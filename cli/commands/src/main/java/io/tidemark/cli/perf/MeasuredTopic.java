@@ -1,8 +1,8 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.SystemRandomness;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 

@@ -1,13 +1,13 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.cluster.LogOffsets;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.perf.LoadGenerator.Load;
-import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class PerfConsumeCommand extends MeasuringCommand {
     @Option(names = "--records", paramLabel = "N", description = "Stop after N records (default: all, and 300000 in a new topic).")
     private @Nullable Long records;
 
-    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "10s", converter = Durations.class, description = "Stop after this time (default: 10s).")
+    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "10s", converter = Converters.ToDuration.class, description = "Stop after this time (default: 10s).")
     private Duration duration;
 
     @Option(names = "--size", paramLabel = "BYTES", defaultValue = "1000", description = "The size of each value in a new topic (default: 1000).")

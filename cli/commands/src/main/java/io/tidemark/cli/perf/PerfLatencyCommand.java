@@ -1,12 +1,12 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.perf.LoadGenerator.Load;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.text.Table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.HdrHistogram.Histogram;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 

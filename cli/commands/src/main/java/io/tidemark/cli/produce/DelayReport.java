@@ -1,9 +1,9 @@
 package io.tidemark.cli.produce;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.health.HealthFinding;
-import io.tidemark.cli.health.Wording;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.health.HealthFinding;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.port.Clock;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.tidemark.cli.produce;
 
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.health.ClusterDiagnosis;
-import io.tidemark.cli.health.read.ClusterReader;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.health.ClusterDiagnosis;
+import io.tidemark.common.admin.health.read.ClusterReader;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,12 +1,13 @@
 package io.tidemark.cli.produce;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.record.RecordPart;
-import io.tidemark.cli.registry.PayloadEncoder;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryOption;
-import io.tidemark.cli.registry.VersionName;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.registry.PayloadEncoder;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.VersionName;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ final class EncodingOptions {
     @Option(names = "--schema", paramLabel = "SUBJECT", description = "Values are JSON; encode them with this subject's schema, such as orders-value.")
     private @Nullable String subject;
 
-    @Option(names = "--schema-version", paramLabel = "N", converter = VersionName.NumberConverter.class, description = "The version of --schema (default: latest).")
+    @Option(names = "--schema-version", paramLabel = "N", converter = Converters.ToSchemaVersion.class, description = "The version of --schema (default: latest).")
     private int version = VersionName.LATEST;
 
     @Option(names = "--message", paramLabel = "NAME", description = "The Protobuf message of --schema (default: the first).")
@@ -31,7 +32,7 @@ final class EncodingOptions {
     @Option(names = "--key-schema", paramLabel = "SUBJECT", description = "As --schema, for keys.")
     private @Nullable String keySubject;
 
-    @Option(names = "--key-schema-version", paramLabel = "N", converter = VersionName.NumberConverter.class, description = "The version of --key-schema.")
+    @Option(names = "--key-schema-version", paramLabel = "N", converter = Converters.ToSchemaVersion.class, description = "The version of --key-schema.")
     private int keyVersion = VersionName.LATEST;
 
     @Option(names = "--key-message", paramLabel = "NAME", description = "The Protobuf message of --key-schema.")

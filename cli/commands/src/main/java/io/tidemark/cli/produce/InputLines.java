@@ -1,7 +1,7 @@
 package io.tidemark.cli.produce;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.text.LineReader;
 import java.io.Closeable;
 import java.io.FileInputStream;

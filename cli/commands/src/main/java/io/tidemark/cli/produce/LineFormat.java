@@ -1,9 +1,9 @@
 package io.tidemark.cli.produce;
 
-import io.tidemark.cli.record.MalformedLine;
-import io.tidemark.cli.record.RecordJsonParser;
-import io.tidemark.cli.record.RecordPart;
-import io.tidemark.cli.registry.PayloadEncoder;
+import io.tidemark.common.admin.records.MalformedLine;
+import io.tidemark.common.admin.records.RecordJsonParser;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.registry.PayloadEncoder;
 import io.tidemark.common.text.LineReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

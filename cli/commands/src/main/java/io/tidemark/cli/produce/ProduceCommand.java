@@ -1,15 +1,15 @@
 package io.tidemark.cli.produce;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.produce.RecordSender.Failure;
-import io.tidemark.cli.record.MalformedLine;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.records.MalformedLine;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.text.LineTooLong;
 import io.tidemark.common.text.TextEncoding;

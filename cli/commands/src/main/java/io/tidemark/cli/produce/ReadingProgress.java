@@ -1,7 +1,7 @@
 package io.tidemark.cli.produce;
 
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.Clock;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.produce;
 
-import io.tidemark.cli.record.MalformedLine;
+import io.tidemark.common.admin.records.MalformedLine;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,11 +1,11 @@
 package io.tidemark.cli.profiles;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.PrivateFiles;
 import io.tidemark.cli.cluster.ProfileFiles;
-import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.cli.users.ClientConfig;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

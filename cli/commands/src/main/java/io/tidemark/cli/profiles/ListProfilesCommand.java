@@ -1,11 +1,11 @@
 package io.tidemark.cli.profiles;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ProfileFiles;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.profiles;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ProfileFiles;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

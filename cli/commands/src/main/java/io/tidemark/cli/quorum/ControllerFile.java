@@ -1,7 +1,7 @@
 package io.tidemark.cli.quorum;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfig.Role;

@@ -1,10 +1,10 @@
 package io.tidemark.cli.quorum;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.quorum.QuorumState.Member;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalLong;

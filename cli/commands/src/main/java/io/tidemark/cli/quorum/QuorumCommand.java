@@ -1,8 +1,8 @@
 package io.tidemark.cli.quorum;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.CommandGroup;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import org.apache.kafka.common.errors.TimeoutException;
 import picocli.CommandLine.Command;
 

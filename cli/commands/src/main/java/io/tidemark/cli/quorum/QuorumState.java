@@ -1,6 +1,6 @@
 package io.tidemark.cli.quorum;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,13 @@
 package io.tidemark.cli.quotas;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.QuotaEntities;
+import io.tidemark.common.admin.access.QuotaValue;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,12 @@
 package io.tidemark.cli.quotas;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.QuotaEntities;
+import io.tidemark.common.admin.access.QuotaValue;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.quotas;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

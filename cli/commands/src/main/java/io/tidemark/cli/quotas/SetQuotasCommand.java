@@ -1,7 +1,8 @@
 package io.tidemark.cli.quotas;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.QuotaValue;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Sets quotas of one entity. */
 @Command(name = "set", description = {
@@ -34,8 +34,9 @@ final class SetQuotasCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         TreeMap<String, @Nullable Double> parsed = new TreeMap<>();
         try {
-            values.forEach((key, value) -> parsed.put(key, QuotaValue.parse(key, value)));
-        } catch (TypeConversionException e) {
+            for (Map.Entry<String, String> each : values.entrySet())
+                parsed.put(each.getKey(), QuotaValue.parse(each.getKey(), each.getValue()));
+        } catch (CommandException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
         new QuotaChange(entity.toEntity(spec), parsed).run(options, dryRun, out());

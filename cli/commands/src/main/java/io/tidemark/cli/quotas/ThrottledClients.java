@@ -1,13 +1,14 @@
 package io.tidemark.cli.quotas;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.NodeStatusResult;
-import io.tidemark.cli.health.Wording;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.OmitNull;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.QuotaValue;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.OmitNull;
+import io.tidemark.common.admin.text.Table;
+import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ThrottledClient;
 import java.io.PrintWriter;

@@ -1,11 +1,11 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.layout.PlanGoal;
-import io.tidemark.cli.layout.ReassignmentPlan;
-import io.tidemark.cli.layout.ReplicaLayout;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.plan.PlanGoal;
+import io.tidemark.common.admin.plan.ReassignmentPlan;
+import io.tidemark.common.admin.plan.ReplicaLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

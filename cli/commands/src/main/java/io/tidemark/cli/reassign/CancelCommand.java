@@ -1,13 +1,15 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.TopicPartitions;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.PartitionJson;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.plan.CopyThrottle;
+import io.tidemark.common.admin.plan.Reassignments;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.PartitionJson;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;

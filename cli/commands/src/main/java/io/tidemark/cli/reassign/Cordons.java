@@ -1,11 +1,11 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.PollingPause;
-import io.tidemark.cli.cluster.BrokerPlacements;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.RepeatableRequest;
-import io.tidemark.cli.layout.PlannedMove;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.PollingPause;
+import io.tidemark.common.admin.cluster.BrokerPlacements;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.RepeatableRequest;
+import io.tidemark.common.admin.plan.PlannedMove;
 import io.tidemark.common.config.CordonConfig;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.status.BrokerPlacement;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.show.DataSize;
+import io.tidemark.cli.Converters;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -14,7 +14,7 @@ public final class MoveOptions {
     /** The same for large partitions, of which each adds to the records that a follower gets at once. */
     private static final int CONSIDERATE_AT_ONCE = 4;
 
-    @Option(names = "--throttle", paramLabel = "SIZE", converter = DataSize.class, description = "The replication throttle of each broker per second, such as 50MB.")
+    @Option(names = "--throttle", paramLabel = "SIZE", converter = Converters.ToSize.class, description = "The replication throttle of each broker per second, such as 50MB.")
     private @Nullable Long throttle;
 
     @Option(names = "--at-once", paramLabel = "N", description = "How many partitions are copied at the same time (default: "

@@ -1,14 +1,14 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.layout.LayoutPartition;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.layout.PlannedMove;
-import io.tidemark.cli.layout.ReassignmentPlan;
-import io.tidemark.cli.show.BrokerIdList;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.LayoutPartition;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.plan.PlannedMove;
+import io.tidemark.common.admin.plan.ReassignmentPlan;
+import io.tidemark.common.admin.text.BrokerIdList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.layout.PlanFile;
-import io.tidemark.cli.layout.ReassignmentPlan;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.plan.PlanFile;
+import io.tidemark.common.admin.plan.ReassignmentPlan;
+import io.tidemark.common.admin.text.JsonLines;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.layout.LayoutBroker;
-import io.tidemark.cli.layout.PlanFile;
-import io.tidemark.cli.layout.PlanGoal;
-import io.tidemark.cli.layout.ReassignmentPlan;
-import io.tidemark.cli.layout.ReplicaLayout;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.plan.LayoutBroker;
+import io.tidemark.common.admin.plan.PlanFile;
+import io.tidemark.common.admin.plan.PlanGoal;
+import io.tidemark.common.admin.plan.ReassignmentPlan;
+import io.tidemark.common.admin.plan.ReplicaLayout;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;

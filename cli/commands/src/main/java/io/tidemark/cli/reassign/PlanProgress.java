@@ -1,7 +1,7 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.layout.PlannedMove;
-import io.tidemark.cli.show.BrokerIdList;
+import io.tidemark.common.admin.plan.PlannedMove;
+import io.tidemark.common.admin.text.BrokerIdList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,16 +1,16 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.layout.BrokerChange;
-import io.tidemark.cli.layout.PlannedMove;
-import io.tidemark.cli.layout.ReassignmentPlan;
-import io.tidemark.cli.layout.ReplicaLayout;
-import io.tidemark.cli.show.BrokerIdList;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.PartitionJson;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.plan.BrokerChange;
+import io.tidemark.common.admin.plan.PlannedMove;
+import io.tidemark.common.admin.plan.ReassignmentPlan;
+import io.tidemark.common.admin.plan.ReplicaLayout;
+import io.tidemark.common.admin.text.BrokerIdList;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.PartitionJson;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.text.JsonLines;
 import java.io.PrintWriter;
 
 /** Shows a plan before it is carried out. */

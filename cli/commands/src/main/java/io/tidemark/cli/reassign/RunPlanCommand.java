@@ -1,10 +1,10 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.layout.ObservedLayout;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.ObservedLayout;
 import java.nio.file.Path;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

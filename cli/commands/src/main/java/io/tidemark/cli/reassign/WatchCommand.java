@@ -1,12 +1,19 @@
 package io.tidemark.cli.reassign;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.layout.PlannedMove;
-import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.CopyStatus;
+import io.tidemark.common.admin.plan.CopyThrottle;
+import io.tidemark.common.admin.plan.OngoingReassignments;
+import io.tidemark.common.admin.plan.PlannedMove;
+import io.tidemark.common.admin.text.BrokerIdList;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -19,6 +26,9 @@ import picocli.CommandLine.Option;
 @Command(name = "watch", description = "Shows the progress of reassignments until all are complete.", footer = {
     "", "Example:", "  tidemark reassign watch"})
 final class WatchCommand extends ConnectingCommand {
+    /** The most partitions in a table. */
+    private static final int MAX_ROWS = 20;
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     @Option(names = "--once", description = "Show the current state, and do not wait.")
@@ -39,7 +49,7 @@ final class WatchCommand extends ConnectingCommand {
             OngoingReassignments ongoing = new OngoingReassignments(client, SystemClock.INSTANCE);
             List<PlannedMove> moves = ongoing.read();
             if (!json)
-                ongoing.print(out());
+                print(moves, out());
             if (isOnce && json)
                 print(ongoing.status(), out());
             if (isOnce)
@@ -76,6 +86,18 @@ final class WatchCommand extends ConnectingCommand {
 
     private static void print(CopyStatus status, PrintWriter out) {
         new JsonLines(out).write(status.json());
+        out.flush();
+    }
+
+    private static void print(List<PlannedMove> moves, PrintWriter out) {
+        Table table = new Table("PARTITION", "SIZE", "REPLICAS", "ADDING", "REMOVING");
+        moves.stream().limit(MAX_ROWS)
+                .forEach(each -> table.row(each.partition(), DataSize.format(each.bytes()),
+                        BrokerIdList.text(each.from()), BrokerIdList.text(each.adding()),
+                        BrokerIdList.text(each.removing())));
+        table.print(out, "");
+        if (moves.size() > MAX_ROWS)
+            out.println("... and " + ConsoleText.count(moves.size() - MAX_ROWS, "more partition"));
         out.flush();
     }
 }

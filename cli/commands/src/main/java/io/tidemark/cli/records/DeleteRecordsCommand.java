@@ -1,15 +1,18 @@
 package io.tidemark.cli.records;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.Position;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.records.Deletion;
+import io.tidemark.common.admin.records.RecordDeleter;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -31,7 +34,7 @@ final class DeleteRecordsCommand extends ConnectingCommand {
     private String topic;
 
     @Option(names = {"--before",
-        "--offset"}, required = true, paramLabel = "POSITION", converter = Position.Converter.class, description = "The first record that stays: "
+        "--offset"}, required = true, paramLabel = "POSITION", converter = Converters.ToPosition.class, description = "The first record that stays: "
                 + Position.FORMS + ".")
     private Position before;
 

@@ -1,9 +1,10 @@
 package io.tidemark.cli.registry;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 

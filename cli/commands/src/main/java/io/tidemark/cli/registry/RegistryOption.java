@@ -1,7 +1,10 @@
 package io.tidemark.cli.registry;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectionOptions;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.RegistryProperties;
+import io.tidemark.common.admin.registry.RegistryTransport;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

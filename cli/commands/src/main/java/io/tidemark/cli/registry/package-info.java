@@ -1,7 +1,6 @@
 /**
- * The commands' client of a schema registry, Tidemark's or Confluent's, and the encoding of keys and values with its
- * schemas. Its objects block, and belong to the command's main thread. A command that uses no schema loads neither an
- * HTTP client nor a parser of schemas.
+ * The options that tell a command where the schema registry is and how to log in, and the superclass of the commands
+ * that use only the registry.
  */
 @NullMarked
 package io.tidemark.cli.registry;

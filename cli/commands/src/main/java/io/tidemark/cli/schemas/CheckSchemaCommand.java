@@ -1,11 +1,11 @@
 package io.tidemark.cli.schemas;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.registry.SchemaDefinition;
-import io.tidemark.cli.registry.SettingsClient;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.SchemaDefinition;
+import io.tidemark.common.admin.registry.SettingsClient;
+import io.tidemark.common.admin.text.JsonLines;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package io.tidemark.cli.schemas;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.registry.VersionName;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.VersionName;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

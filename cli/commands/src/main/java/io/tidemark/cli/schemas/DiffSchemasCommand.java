@@ -1,13 +1,16 @@
 package io.tidemark.cli.schemas;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.RegistryClient;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.registry.SchemaDefinition;
-import io.tidemark.cli.registry.SchemaLinker;
-import io.tidemark.cli.registry.VersionName;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.LineDiff;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.SchemaDefinition;
+import io.tidemark.common.admin.registry.SchemaLines;
+import io.tidemark.common.admin.registry.SchemaLinker;
+import io.tidemark.common.admin.registry.VersionName;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.schema.ParsedSchema;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,10 +36,10 @@ final class DiffSchemasCommand extends RegistryCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "The new schema; - is stdin.")
     private @Nullable Path file;
 
-    @Option(names = "--from", paramLabel = "N", converter = VersionName.NumberConverter.class, description = "The old version (default: the one before the new schema).")
+    @Option(names = "--from", paramLabel = "N", converter = Converters.ToSchemaVersion.class, description = "The old version (default: the one before the new schema).")
     private @Nullable Integer from;
 
-    @Option(names = "--to", paramLabel = "N", converter = VersionName.NumberConverter.class, description = "The new version (default: latest).")
+    @Option(names = "--to", paramLabel = "N", converter = Converters.ToSchemaVersion.class, description = "The new version (default: latest).")
     private @Nullable Integer to;
 
     @Mixin

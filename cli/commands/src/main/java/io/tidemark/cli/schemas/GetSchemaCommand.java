@@ -1,11 +1,12 @@
 package io.tidemark.cli.schemas;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.SchemaLines;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

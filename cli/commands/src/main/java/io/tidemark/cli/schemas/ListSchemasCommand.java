@@ -1,14 +1,14 @@
 package io.tidemark.cli.schemas;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.registry.VersionListing;
-import io.tidemark.cli.registry.VersionName;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.VersionListing;
+import io.tidemark.common.admin.registry.VersionName;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,12 @@
 package io.tidemark.cli.schemas;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.registry.SchemaDefinition;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.SchemaCandidate;
+import io.tidemark.common.admin.registry.SchemaDefinition;
+import io.tidemark.common.admin.text.JsonLines;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.tidemark.cli.schemas;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.registry.RestJson;
-import io.tidemark.cli.registry.SettingsClient;
-import io.tidemark.cli.registry.VersionName;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.RawJson;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.RestJson;
+import io.tidemark.common.admin.registry.SettingsClient;
+import io.tidemark.common.admin.registry.VersionName;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.RawJson;
+import io.tidemark.common.admin.text.Table;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,14 @@
 package io.tidemark.cli.schemas;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegistryClient;
-import io.tidemark.cli.registry.RestJson;
-import io.tidemark.cli.registry.SchemaDefinition;
-import io.tidemark.cli.registry.SchemaDefinition.NamedReference;
-import io.tidemark.cli.registry.VersionName;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.RestJson;
+import io.tidemark.common.admin.registry.SchemaCandidate;
+import io.tidemark.common.admin.registry.SchemaDefinition;
+import io.tidemark.common.admin.registry.SchemaDefinition.NamedReference;
+import io.tidemark.common.admin.registry.VersionName;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaType;
 import io.tidemark.common.text.TextEncoding;

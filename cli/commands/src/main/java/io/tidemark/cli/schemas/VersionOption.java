@@ -1,6 +1,7 @@
 package io.tidemark.cli.schemas;
 
-import io.tidemark.cli.registry.VersionName;
+import io.tidemark.cli.Converters;
+import io.tidemark.common.admin.registry.VersionName;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -8,7 +9,7 @@ import picocli.CommandLine.Option;
 final class VersionOption {
 
     @Option(names = {"--version",
-        "--schema-version"}, paramLabel = "N", converter = VersionName.NumberConverter.class, description = "A version of the subject: its number, or latest.")
+        "--schema-version"}, paramLabel = "N", converter = Converters.ToSchemaVersion.class, description = "A version of the subject: its number, or latest.")
     @Nullable
     Integer number;
 

@@ -1,8 +1,8 @@
 package io.tidemark.cli.scrub;
 
-import io.tidemark.cli.cluster.NodeStatusResult;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
+import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScrubStatus;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.scrub;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.PollingPause;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.PollingPause;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;

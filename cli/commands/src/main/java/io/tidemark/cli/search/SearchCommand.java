@@ -1,19 +1,23 @@
 package io.tidemark.cli.search;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.cluster.Position;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.consume.DecodingOptions;
 import io.tidemark.cli.consume.DecodingPrinters;
 import io.tidemark.cli.consume.RecordPrinter;
-import io.tidemark.cli.registry.RegistryClient;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.records.SearchBounds;
+import io.tidemark.common.admin.records.SearchCursor;
+import io.tidemark.common.admin.records.SearchFilters;
+import io.tidemark.common.admin.records.TopicSearch;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.status.ScanFilter;
@@ -63,11 +67,11 @@ public final class SearchCommand extends ConnectingCommand {
     @Option(names = "--field", paramLabel = "PATH=VALUE", description = "A field of a value that is JSON, or has a schema in this cluster's registry.")
     private @Nullable String field;
 
-    @Option(names = "--from", paramLabel = "POSITION", defaultValue = "earliest", converter = Position.Converter.class, description = "Where the range begins: "
+    @Option(names = "--from", paramLabel = "POSITION", defaultValue = "earliest", converter = Converters.ToPosition.class, description = "Where the range begins: "
             + Position.FORMS + " (default: earliest).")
     private Position from;
 
-    @Option(names = "--until", paramLabel = "POSITION", defaultValue = "latest", converter = Position.Converter.class, description = "Before which position it ends (default: latest).")
+    @Option(names = "--until", paramLabel = "POSITION", defaultValue = "latest", converter = Converters.ToPosition.class, description = "Before which position it ends (default: latest).")
     private Position until;
 
     @Option(names = "--partition", split = ",", paramLabel = "N", description = "Search only these partitions.")
@@ -79,7 +83,7 @@ public final class SearchCommand extends ConnectingCommand {
     @Option(names = "--max", paramLabel = "N", description = "Stop after N matches.")
     private long max = Long.MAX_VALUE;
 
-    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30s", converter = Durations.class, description = "Give up after this long without progress (default: 30s).")
+    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30s", converter = Converters.ToDuration.class, description = "Give up after this long without progress (default: 30s).")
     private Duration timeout;
 
     @Option(names = "--isolation", paramLabel = "LEVEL", defaultValue = "READ_COMMITTED", description = "read_uncommitted includes open and aborted transactions (default: read_committed).")

@@ -1,6 +1,6 @@
 /**
- * The client of a search, for the command and the console. It asks all leaders for one step at a time, and keeps what is
- * covered in a cursor. One thread owns a search, and blocks on it.
+ * {@code tidemark search}: has the leaders search a range of a topic, and prints the records that match. Owned by the
+ * command's main thread.
  */
 @NullMarked
 package io.tidemark.cli.search;

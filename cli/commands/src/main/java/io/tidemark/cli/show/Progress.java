@@ -1,5 +1,6 @@
 package io.tidemark.cli.show;
 
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.Clock;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;

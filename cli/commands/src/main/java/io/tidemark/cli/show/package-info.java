@@ -1,6 +1,6 @@
 /**
- * Formats the output of commands: tables for people, records as JSON lines for programs. Text from a cluster is
- * untrusted, so tables replace control characters. Owned by a command's main thread.
+ * What depends on the terminal: whether there is one, colours, and the line that shows a command's progress. Owned by a
+ * command's main thread.
  */
 @NullMarked
 package io.tidemark.cli.show;

@@ -1,14 +1,14 @@
 package io.tidemark.cli.status;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.cluster.ClusterWait;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.health.ClusterDiagnosis;
-import io.tidemark.cli.health.HealthFinding;
-import io.tidemark.cli.health.ObservedCluster;
-import io.tidemark.cli.health.read.ClusterReader;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.health.ClusterDiagnosis;
+import io.tidemark.common.admin.health.HealthFinding;
+import io.tidemark.common.admin.health.ObservedCluster;
+import io.tidemark.common.admin.health.read.ClusterReader;
+import io.tidemark.common.admin.text.JsonLines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class ClusterStatusCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;
 
-    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Wait up to this long, such as 60s, until the cluster is healthy.")
+    @Option(names = "--wait", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Wait up to this long, such as 60s, until the cluster is healthy.")
     private Duration patience = Duration.ZERO;
 
     @Override

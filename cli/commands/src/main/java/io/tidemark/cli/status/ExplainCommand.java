@@ -1,10 +1,14 @@
 package io.tidemark.cli.status;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.health.Subject;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.health.Subject;
+import io.tidemark.common.admin.health.read.Explainer;
+import io.tidemark.common.admin.health.read.Explanation;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +38,11 @@ public final class ExplainCommand extends ConnectingCommand {
                     ? "There is one cluster; it takes no name"
                     : "Specify the " + kind + ", such as 'explain " + kind + " "
                             + (kind == Subject.Kind.BROKER ? "2'" : "NAME'"));
-        Explanation explanation = options.diagnose(client -> new Explainer(client, err()).explain(kind,
-                name == null ? "" : name));
+        Explanation explanation = options.diagnose(client -> {
+            try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
+                return new Explainer(client, progress::update).explain(kind, name == null ? "" : name);
+            }
+        });
         print(explanation, out());
         return explanation.isWell() ? 0 : 1;
     }

@@ -1,9 +1,9 @@
 package io.tidemark.cli.status;
 
-import io.tidemark.cli.health.HealthFinding;
-import io.tidemark.cli.health.Severity;
 import io.tidemark.cli.show.Colour;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.health.HealthFinding;
+import io.tidemark.common.admin.health.Severity;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;

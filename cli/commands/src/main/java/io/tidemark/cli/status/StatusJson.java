@@ -1,15 +1,15 @@
 package io.tidemark.cli.status;
 
-import io.tidemark.cli.health.ClusterDiagnosis;
-import io.tidemark.cli.health.HealthFinding;
-import io.tidemark.cli.health.ObservedCluster;
-import io.tidemark.cli.health.ObservedNode;
-import io.tidemark.cli.health.ObservedQuorum;
-import io.tidemark.cli.health.ObservedQuorum.Led;
-import io.tidemark.cli.health.ObservedQuorum.Lost;
-import io.tidemark.cli.health.ObservedQuorum.Member;
-import io.tidemark.cli.health.ObservedQuorum.Unknown;
-import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.common.admin.health.ClusterDiagnosis;
+import io.tidemark.common.admin.health.HealthFinding;
+import io.tidemark.common.admin.health.ObservedCluster;
+import io.tidemark.common.admin.health.ObservedNode;
+import io.tidemark.common.admin.health.ObservedQuorum;
+import io.tidemark.common.admin.health.ObservedQuorum.Led;
+import io.tidemark.common.admin.health.ObservedQuorum.Lost;
+import io.tidemark.common.admin.health.ObservedQuorum.Member;
+import io.tidemark.common.admin.health.ObservedQuorum.Unknown;
+import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,18 +1,17 @@
 package io.tidemark.cli.status;
 
-import io.tidemark.cli.health.ClusterDiagnosis;
-import io.tidemark.cli.health.HealthFinding;
-import io.tidemark.cli.health.ObservedCluster;
-import io.tidemark.cli.health.ObservedDirectory;
-import io.tidemark.cli.health.ObservedNode;
-import io.tidemark.cli.health.ObservedQuorum.Led;
-import io.tidemark.cli.health.ObservedQuorum.Lost;
-import io.tidemark.cli.health.ObservedQuorum.Member;
-import io.tidemark.cli.health.ObservedQuorum.Unknown;
-import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.Colour;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.health.ClusterDiagnosis;
+import io.tidemark.common.admin.health.HealthFinding;
+import io.tidemark.common.admin.health.ObservedCluster;
+import io.tidemark.common.admin.health.ObservedDirectory;
+import io.tidemark.common.admin.health.ObservedNode;
+import io.tidemark.common.admin.health.ObservedQuorum.Led;
+import io.tidemark.common.admin.health.ObservedQuorum.Lost;
+import io.tidemark.common.admin.health.ObservedQuorum.Unknown;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.Table;
+import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.io.PrintWriter;
 import java.util.List;
@@ -23,15 +22,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the cluster's status for people: the nodes, the controllers, the partitions, then what is wrong. */
-public record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<HealthFinding> findings) {
+record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<HealthFinding> findings) {
     void print(PrintWriter out) {
         out.println("Cluster " + ConsoleText.sanitize(cluster.clusterId())
                 + (cluster.quorum() instanceof Lost(Long silentMs, _) ? ", as it was "
                         + (silentMs == null ? "at an earlier time" : Wording.duration(silentMs) + " ago")
                         : ""));
         printNodes(out);
-        out.println("Controllers: " + ConsoleText.sanitize(controllers()));
-        out.println("Partitions:  " + partitions());
+        out.println("Controllers: " + ConsoleText.sanitize(diagnosis.controllerSummary()));
+        out.println("Partitions:  " + diagnosis.partitionSummary());
         if (!cluster.cordoned().isEmpty())
             out.println("Cordoned:    " + Wording.named("broker", cluster.cordoned()));
         cluster.automaticBalance()
@@ -88,33 +87,5 @@ public record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, Li
         return node.directories().stream().mapToLong(ObservedDirectory::usableBytes).filter(each -> each >= 0)
                 .min()
                 .stream().mapToObj(Wording::bytes).findFirst().orElse(null);
-    }
-
-    public String controllers() {
-        return switch (cluster.quorum()) {
-            case Led led -> "%d is active, %d of %d are in contact, %s%s".formatted(led.leaderId(),
-                    diagnosis.controllersInContact(led), led.voters().size(),
-                    diagnosis.controllersThatMayFail(led) == 0 ? "none may fail"
-                            : diagnosis.controllersThatMayFail(led) + " may fail",
-                    lags(led));
-            case Lost _ -> "no majority";
-            case Unknown(String reason, _) -> "unknown (" + reason + ")";
-        };
-    }
-
-    /** The voters that are behind; a few records are normal, since the log grows all the time. */
-    private static String lags(Led led) {
-        String behind = led.voters().stream().filter(each -> each.lag() > Member.NORMAL_LAG)
-                .map(each -> each.id() + " by " + ConsoleText.count(each.lag(), "record"))
-                .collect(Collectors.joining(", "));
-        return behind.isEmpty() ? "" : "; behind: " + behind;
-    }
-
-    public String partitions() {
-        String troubled = diagnosis.partitionCounts().entrySet().stream()
-                .map(each -> ConsoleText.number(each.getValue()) + " " + each.getKey().words())
-                .collect(Collectors.joining(", "));
-        return ConsoleText.number(cluster.partitions().size()) + ", "
-                + (troubled.isEmpty() ? "all in sync" : troubled);
     }
 }

@@ -1,12 +1,12 @@
 package io.tidemark.cli.topics;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.Synonym;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.configs.ConfigChange;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.Table;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;

@@ -1,11 +1,11 @@
 package io.tidemark.cli.topics;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.Synonym;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

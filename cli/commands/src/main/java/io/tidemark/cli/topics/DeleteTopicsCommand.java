@@ -1,12 +1,12 @@
 package io.tidemark.cli.topics;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.id.RegistryTopic;
 import java.util.ArrayList;
 import java.util.List;

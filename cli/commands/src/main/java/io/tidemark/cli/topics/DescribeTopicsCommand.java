@@ -1,11 +1,12 @@
 package io.tidemark.cli.topics;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.MetadataFreshness;
 import io.tidemark.cli.cluster.TopicSynonym;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.MetadataFreshness;
+import io.tidemark.common.admin.cluster.TopicLogs;
+import io.tidemark.common.admin.text.JsonLines;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

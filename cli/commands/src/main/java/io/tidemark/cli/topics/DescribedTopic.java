@@ -1,13 +1,15 @@
 package io.tidemark.cli.topics;
 
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.configs.ResourceConfigs;
-import io.tidemark.cli.show.BrokerIdList;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.JsonLines.OmitNull;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.cluster.TopicLogs;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.cluster.TopicSummary;
+import io.tidemark.common.admin.text.BrokerIdList;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.JsonLines.OmitNull;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;

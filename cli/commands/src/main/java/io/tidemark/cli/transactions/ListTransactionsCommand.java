@@ -1,11 +1,11 @@
 package io.tidemark.cli.transactions;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 final class ListTransactionsCommand extends ConnectingCommand {
     private record TransactionLine(String transactionalId, String state, long producerId) {}
 
-    @Option(names = "--open-for", paramLabel = "TIME", converter = Durations.class, description = "Only transactions that have been open for this long, such as 1m.")
+    @Option(names = "--open-for", paramLabel = "TIME", converter = Converters.ToDuration.class, description = "Only transactions that have been open for this long, such as 1m.")
     private @Nullable Duration openFor;
 
     @Option(names = "--json", description = "One JSON object per line.")

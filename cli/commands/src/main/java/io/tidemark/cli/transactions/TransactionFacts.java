@@ -1,12 +1,12 @@
 package io.tidemark.cli.transactions;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.TopicPartitions;
-import io.tidemark.cli.health.Wording;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.PartitionJson;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.PartitionJson;
+import io.tidemark.common.admin.text.Table;
+import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,12 +1,13 @@
 package io.tidemark.cli.users;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PrivateFiles;
-import io.tidemark.cli.ShellWord;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.PropertiesFile;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.UserCredentials;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.PropertiesFile;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ final class AddUserCommand extends ConnectingCommand {
             if (!dryRun && file != null)
                 addWithFile(credentials, chosen, file, clientConfig);
             else if (!dryRun)
-                credentials.set(user, chosen, passwordOptions, out());
+                passwordOptions.set(credentials, user, chosen, out());
         }
         out().println(ConsoleText.sanitize((dryRun ? "This would add '" : "Added '") + user + "'"));
         return 0;

@@ -1,10 +1,11 @@
 package io.tidemark.cli.users;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.UserCredentials;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;

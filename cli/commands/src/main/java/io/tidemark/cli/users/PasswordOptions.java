@@ -1,7 +1,8 @@
 package io.tidemark.cli.users;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.show.Terminal;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.UserCredentials;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
+import org.apache.kafka.clients.admin.ScramMechanism;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
@@ -50,6 +53,20 @@ final class PasswordOptions {
         } catch (IOException e) {
             throw new CommandException("Failed to read the password: " + e, e);
         }
+    }
+
+    /** Sets a user's password. Shows a generated one, unless the cluster has refused it. */
+    void set(UserCredentials credentials, String user, Collection<ScramMechanism> mechanisms, PrintWriter out)
+            throws CommandException {
+        String password = get();
+        try {
+            credentials.set(user, mechanisms, password);
+        } catch (CommandException e) {
+            if (!UserCredentials.isRefusal(e))
+                show(password, out);
+            throw e;
+        }
+        show(password, out);
     }
 
     private boolean isGenerated() {

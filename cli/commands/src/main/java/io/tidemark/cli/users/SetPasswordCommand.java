@@ -1,9 +1,10 @@
 package io.tidemark.cli.users;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.UserCredentials;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.List;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import picocli.CommandLine.Command;
@@ -30,7 +31,7 @@ final class SetPasswordCommand extends ConnectingCommand {
             UserCredentials credentials = new UserCredentials(clusterClient);
             List<ScramMechanism> mechanisms = credentials.required(user);
             if (!dryRun)
-                credentials.set(user, mechanisms, passwordOptions, out());
+                passwordOptions.set(credentials, user, mechanisms, out());
         }
         out().println(ConsoleText.sanitize(
                 (dryRun ? "This would change the password of '" : "Changed the password of '") + user + "'"));

@@ -2,7 +2,7 @@ package io.tidemark.cli.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.balance.BalanceBroker;
 import io.tidemark.common.balance.BalanceInput;
 import io.tidemark.common.balance.BalancePartition;

@@ -2,7 +2,7 @@ package io.tidemark.cli.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.balance.CopyRateControl;
 import io.tidemark.sim.SimulatedClock;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.tidemark.cli.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.configs.ConfigChange.Changed;
+import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.ConfigEntry;

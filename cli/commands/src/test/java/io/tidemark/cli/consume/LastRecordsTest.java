@@ -3,7 +3,7 @@ package io.tidemark.cli.consume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.sim.SimulatedClock;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package io.tidemark.cli.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.groups.DescribedShareGroup.SharedPartition;
-import io.tidemark.cli.groups.kind.RecordsInFlight;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.groups.RecordsInFlight;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.status.SharePartitionStatus;
 import java.io.PrintWriter;
 import java.io.StringWriter;

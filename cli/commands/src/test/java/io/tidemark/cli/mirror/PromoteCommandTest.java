@@ -3,7 +3,9 @@ package io.tidemark.cli.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.ScriptedBrokers;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorPromotion;

@@ -2,6 +2,7 @@ package io.tidemark.cli.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.admin.mirror.MirrorView;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValue;

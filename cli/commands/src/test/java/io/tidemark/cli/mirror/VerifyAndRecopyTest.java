@@ -3,7 +3,9 @@ package io.tidemark.cli.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.ScriptedBrokers;
 import io.tidemark.common.mirror.CopyVerification;
 import io.tidemark.common.mirror.CopyVerification.Result;
 import io.tidemark.common.mirror.MirrorDescription;

@@ -2,11 +2,11 @@ package io.tidemark.cli.produce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.health.HealthFinding;
-import io.tidemark.cli.health.PartitionNames;
-import io.tidemark.cli.health.Severity;
-import io.tidemark.cli.health.Subject;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.health.HealthFinding;
+import io.tidemark.common.admin.health.PartitionNames;
+import io.tidemark.common.admin.health.Severity;
+import io.tidemark.common.admin.health.Subject;
 import io.tidemark.sim.SimulatedClock;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.tidemark.cli.produce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.record.MalformedLine;
+import io.tidemark.common.admin.records.MalformedLine;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

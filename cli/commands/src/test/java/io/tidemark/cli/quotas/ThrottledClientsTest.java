@@ -2,7 +2,7 @@ package io.tidemark.cli.quotas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.cluster.NodeStatusResult;
+import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ThrottledClient;
 import java.io.PrintWriter;

@@ -2,7 +2,7 @@ package io.tidemark.cli.reassign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.layout.PlannedMove;
+import io.tidemark.common.admin.plan.PlannedMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

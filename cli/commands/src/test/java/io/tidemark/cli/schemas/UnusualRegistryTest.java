@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.record.RecordPart;
-import io.tidemark.cli.registry.PayloadDecoder;
-import io.tidemark.cli.registry.RegistryClient;
-import io.tidemark.cli.registry.TaggedPayload;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.registry.PayloadDecoder;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.TaggedPayload;
 import io.tidemark.common.schema.InvalidPayloadException;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,12 +2,12 @@ package io.tidemark.cli.scrub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.cluster.NodeStatusResult;
-import io.tidemark.cli.cluster.NodeStatusResult.Answered;
-import io.tidemark.cli.cluster.NodeStatusResult.NotAnswered;
-import io.tidemark.cli.cluster.NodeStatusResult.NotSupported;
-import io.tidemark.cli.cluster.NodeStatusResult.Reason;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
+import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
+import io.tidemark.common.admin.cluster.NodeStatusResult.NotSupported;
+import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScrubStatus;

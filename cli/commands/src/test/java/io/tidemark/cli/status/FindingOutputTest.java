@@ -2,11 +2,11 @@ package io.tidemark.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.health.HealthFinding;
-import io.tidemark.cli.health.PartitionNames;
-import io.tidemark.cli.health.Severity;
-import io.tidemark.cli.health.Subject;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.health.HealthFinding;
+import io.tidemark.common.admin.health.PartitionNames;
+import io.tidemark.common.admin.health.Severity;
+import io.tidemark.common.admin.health.Subject;
+import io.tidemark.common.admin.text.JsonLines;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.tidemark.cli.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.cluster.PlayedBroker;
+import io.tidemark.common.admin.cluster.PlayedBroker;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

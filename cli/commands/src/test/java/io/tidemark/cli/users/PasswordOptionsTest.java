@@ -3,7 +3,7 @@ package io.tidemark.cli.users;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;

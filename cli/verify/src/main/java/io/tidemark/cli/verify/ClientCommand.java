@@ -1,14 +1,14 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.verify.workload.ClientLoop;
 import io.tidemark.cli.verify.workload.ClientThreads;
 import io.tidemark.cli.verify.workload.ClientWorkload;
 import io.tidemark.cli.verify.workload.ProcessContext;
 import io.tidemark.cli.verify.workload.RecordShape;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

@@ -1,17 +1,17 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.workload.ClientNumbers;
 import io.tidemark.cli.verify.workload.ClientThreads;
 import io.tidemark.cli.verify.workload.ProcessContext;
 import io.tidemark.cli.verify.workload.Tally;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.IoReason;
 import java.io.IOException;

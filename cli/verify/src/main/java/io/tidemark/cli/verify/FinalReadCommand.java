@@ -1,13 +1,13 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.Durations;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.verify.workload.FinalReads;
 import io.tidemark.cli.verify.workload.ProcessContext;
 import io.tidemark.cli.verify.workload.RecordShape;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
@@ -34,7 +34,7 @@ final class FinalReadCommand extends ConsoleCommand {
     @Option(names = "--isolation", split = ",", defaultValue = "read_committed", paramLabel = "LEVEL[,..]", description = "read_committed, read_uncommitted, or one after the other (default: read_committed).")
     private List<IsolationLevel> isolation;
 
-    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "2m", converter = Durations.class, description = "The timeout (default: 2m).")
+    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "2m", converter = Converters.ToDuration.class, description = "The timeout (default: 2m).")
     private Duration timeout;
 
     @Override

@@ -1,9 +1,9 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.verify.history.HistoryReader;
 import io.tidemark.cli.verify.history.HistoryWriter;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.PollingPause;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.verify.workload.Tally;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.PollingPause;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.verify.check.CheckResult;
 import io.tidemark.cli.verify.report.ReportPage;
 import io.tidemark.cli.verify.report.ReportedRun;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.verify.check.Anomaly;
 import io.tidemark.cli.verify.check.CheckResult;
 import io.tidemark.cli.verify.check.HistoryChecker;
 import io.tidemark.cli.verify.check.Rule;
 import io.tidemark.cli.verify.history.OperationId;
 import io.tidemark.cli.verify.report.ReportedRun;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Collection;

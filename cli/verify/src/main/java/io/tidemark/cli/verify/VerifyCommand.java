@@ -1,21 +1,21 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.StopSignal;
 import io.tidemark.cli.Synonym;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.workload.RecordShape;
 import io.tidemark.cli.verify.workload.Tally;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
@@ -47,7 +47,7 @@ public final class VerifyCommand extends ConsoleCommand {
     @Mixin
     private ClusterOptions options;
 
-    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "30s", converter = Durations.class, description = "How long the clients run (default: 30s).")
+    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "30s", converter = Converters.ToDuration.class, description = "How long the clients run (default: 30s).")
     private Duration duration;
 
     @Option(names = "--rate", paramLabel = "N", defaultValue = "200", description = "Records per second, of all producers together (default: 200).")

@@ -1,9 +1,6 @@
 package io.tidemark.cli.verify;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.workload.ClientLoop;
@@ -14,6 +11,9 @@ import io.tidemark.cli.verify.workload.FinalReads;
 import io.tidemark.cli.verify.workload.ProcessContext;
 import io.tidemark.cli.verify.workload.Tally;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.adopt;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.ZooKeeperFile;

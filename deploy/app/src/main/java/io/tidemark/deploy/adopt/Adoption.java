@@ -1,6 +1,6 @@
 package io.tidemark.deploy.adopt;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.KnownFeatures;

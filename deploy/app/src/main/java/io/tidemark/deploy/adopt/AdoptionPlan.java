@@ -1,7 +1,7 @@
 package io.tidemark.deploy.adopt;
 
 import io.tidemark.broker.coordinator.FieldWriter;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;

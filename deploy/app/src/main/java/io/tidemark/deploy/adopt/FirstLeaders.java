@@ -1,6 +1,6 @@
 package io.tidemark.deploy.adopt;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metadata.record.PartitionCreated;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.adopt;
 
 import io.tidemark.broker.coordinator.FieldReader;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.metadata.image.ScramKey;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.adopt;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.Disk;
 import io.tidemark.controller.identity.VoterFile;

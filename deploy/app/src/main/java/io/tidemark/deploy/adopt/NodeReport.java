@@ -1,6 +1,6 @@
 package io.tidemark.deploy.adopt;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ContradictingRecord;
 import io.tidemark.common.metadata.record.MetadataRecord;

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.container;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

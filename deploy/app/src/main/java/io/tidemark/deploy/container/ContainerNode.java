@@ -2,9 +2,9 @@ package io.tidemark.deploy.container;
 
 import io.tidemark.broker.metrics.MonitoredNode;
 import io.tidemark.broker.metrics.MonitoringServer;
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PrivateFiles;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.SystemClock;

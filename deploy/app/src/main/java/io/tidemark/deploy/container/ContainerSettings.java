@@ -1,7 +1,7 @@
 package io.tidemark.deploy.container;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.text.PropertiesDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;

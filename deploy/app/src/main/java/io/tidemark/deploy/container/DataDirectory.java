@@ -1,6 +1,6 @@
 package io.tidemark.deploy.container;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.directory.KafkaDirectories;

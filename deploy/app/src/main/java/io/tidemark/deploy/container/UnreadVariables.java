@@ -1,6 +1,6 @@
 package io.tidemark.deploy.container;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.IgnoredRestrictions;
 import io.tidemark.common.config.key.NearestName;
 import io.tidemark.common.config.key.NodeKeys;

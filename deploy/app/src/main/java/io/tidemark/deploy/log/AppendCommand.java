@@ -1,8 +1,8 @@
 package io.tidemark.deploy.log;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.produce.ProduceCommand.Codec;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.text.LineReader;

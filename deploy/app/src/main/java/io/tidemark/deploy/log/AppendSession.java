@@ -1,6 +1,6 @@
 package io.tidemark.deploy.log;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.HaltingFaultHandler;
 import io.tidemark.common.port.OsDisk;

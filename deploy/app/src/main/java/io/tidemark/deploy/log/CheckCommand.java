@@ -1,7 +1,7 @@
 package io.tidemark.deploy.log;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.SystemClock;

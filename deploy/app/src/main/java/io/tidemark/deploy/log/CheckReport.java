@@ -1,8 +1,8 @@
 package io.tidemark.deploy.log;
 
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.deploy.output.FindingJson;
 import io.tidemark.deploy.output.InspectedText;
 import io.tidemark.replication.inspect.Finding;

@@ -1,10 +1,10 @@
 package io.tidemark.deploy.log;
 
 import com.google.protobuf.Message;
-import io.tidemark.cli.record.RecordJson.HeaderJson;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.JsonLines.OmitNull;
+import io.tidemark.common.admin.records.RecordJson.HeaderJson;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.JsonLines.OmitNull;
 import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;

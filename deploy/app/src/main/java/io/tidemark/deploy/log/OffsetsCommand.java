@@ -1,8 +1,8 @@
 package io.tidemark.deploy.log;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.FindingJson;

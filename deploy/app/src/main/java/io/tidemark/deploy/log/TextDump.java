@@ -1,6 +1,6 @@
 package io.tidemark.deploy.log;
 
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.controller.inspect.MetadataEntrySink.EntryPosition;
 import io.tidemark.controller.inspect.MetadataLogReplay.ReplayResult;

@@ -2,7 +2,7 @@ package io.tidemark.deploy.logging;
 
 import ch.qos.logback.classic.pattern.MessageConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.text.ConsoleText;
 
 /**
  * The message of an event on one line: a client id or another text from outside can neither add a line that looks like

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.metadata;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.metadata.tree.ImageTree;
 import io.tidemark.common.metadata.tree.TreeNode;
 import io.tidemark.common.port.OsDisk;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.metadata;
 
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.metadata.tree.TreeNode;
 import io.tidemark.controller.inspect.LoadedMetadata;
 import io.tidemark.deploy.output.FindingJson;

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.node;
 
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.node;
 
-import io.tidemark.cli.ShellWord;
+import io.tidemark.common.admin.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.node;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.common.admin.CommandException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.deploy.node;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.sasl.LoginChecks;
 import io.tidemark.deploy.container.ContainerNode;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.tidemark.deploy.node;
 import io.tidemark.broker.node.Node;
 import io.tidemark.broker.node.NodeEnvironment;
 import io.tidemark.broker.node.NodeStartException;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.output;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.IoReason;
 import java.io.IOException;
 

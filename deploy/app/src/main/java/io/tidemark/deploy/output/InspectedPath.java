@@ -1,6 +1,6 @@
 package io.tidemark.deploy.output;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.inspect.LogTree;
 import java.io.IOException;

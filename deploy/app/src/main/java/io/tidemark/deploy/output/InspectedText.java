@@ -1,6 +1,6 @@
 package io.tidemark.deploy.output;
 
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.replication.inspect.Finding;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,9 +1,9 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PrivateFiles;
 import io.tidemark.cli.users.ClientConfig;
 import io.tidemark.cli.users.RandomPassword;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.ShellWord;
+import io.tidemark.common.admin.text.ShellWord;
 import io.tidemark.deploy.security.ClusterFiles;
 import java.io.PrintWriter;
 import java.util.stream.Collectors;

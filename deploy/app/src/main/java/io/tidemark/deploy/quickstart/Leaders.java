@@ -1,6 +1,6 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.TopicDescription;

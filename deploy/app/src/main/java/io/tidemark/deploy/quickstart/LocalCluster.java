@@ -1,8 +1,8 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.cli.users.ClientConfig;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.deploy.security.ClusterFiles;

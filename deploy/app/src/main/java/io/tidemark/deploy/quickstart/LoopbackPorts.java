@@ -1,6 +1,6 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Randomness;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -1,8 +1,8 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.users.ClientConfig;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.Clock;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;

@@ -1,9 +1,9 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.health.Wording;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.users.ClientConfig;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.port.Clock;
 import java.io.IOException;
 import java.io.PrintWriter;

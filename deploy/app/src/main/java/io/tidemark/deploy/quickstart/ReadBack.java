@@ -1,7 +1,7 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.users.ClientConfig;
+import io.tidemark.common.admin.CommandException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.quickstart;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PrivateFiles;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

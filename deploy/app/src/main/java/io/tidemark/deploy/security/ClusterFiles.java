@@ -1,10 +1,10 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PrivateFiles;
-import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.cli.users.ClientConfig;
 import io.tidemark.cli.users.RandomPassword;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.controller.identity.InitialUsers;

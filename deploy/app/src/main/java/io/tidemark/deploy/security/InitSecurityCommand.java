@@ -1,9 +1,9 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.ShellWord;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ShellWord;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 

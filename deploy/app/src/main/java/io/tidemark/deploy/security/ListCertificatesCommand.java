@@ -1,9 +1,9 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.port.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;

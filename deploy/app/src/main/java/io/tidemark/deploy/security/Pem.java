@@ -1,7 +1,7 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.show.PemBlock;
+import io.tidemark.common.admin.CommandException;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

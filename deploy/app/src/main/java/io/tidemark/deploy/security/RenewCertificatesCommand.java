@@ -1,9 +1,9 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.show.Table;
+import io.tidemark.cli.Converters;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class RenewCertificatesCommand extends ConsoleCommand {
     @Mixin
     private SecurityOptions options;
 
-    @Option(names = "--within", paramLabel = "TIME", defaultValue = "60d", converter = Durations.class, description = "Renew those that expire within this time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--within", paramLabel = "TIME", defaultValue = "60d", converter = Converters.ToDuration.class, description = "Renew those that expire within this time (default: ${DEFAULT-VALUE}).")
     private Duration within;
 
     @Option(names = "--dry-run", description = "Show which would be renewed, but change nothing.")

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.cluster.Durations;
+import io.tidemark.cli.Converters;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;
@@ -10,6 +10,6 @@ final class SecurityOptions {
     @Option(names = "--dir", paramLabel = "DIR", defaultValue = "security", description = "The directory of the files (default: ${DEFAULT-VALUE}).")
     Path directory;
 
-    @Option(names = "--valid", paramLabel = "TIME", defaultValue = "397d", converter = Durations.class, description = "How long new certificates are valid (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--valid", paramLabel = "TIME", defaultValue = "397d", converter = Converters.ToDuration.class, description = "How long new certificates are valid (default: ${DEFAULT-VALUE}).")
     Duration validity;
 }

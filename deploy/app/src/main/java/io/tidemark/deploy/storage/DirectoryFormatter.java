@@ -1,6 +1,6 @@
 package io.tidemark.deploy.storage;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.controller.identity.VoterFile;

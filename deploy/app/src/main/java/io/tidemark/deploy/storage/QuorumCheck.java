@@ -1,6 +1,6 @@
 package io.tidemark.deploy.storage;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
 import java.util.Optional;
 import java.util.Set;

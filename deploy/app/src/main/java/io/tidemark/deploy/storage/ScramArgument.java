@@ -1,6 +1,6 @@
 package io.tidemark.deploy.storage;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.sasl.ScramUserName;
 import io.tidemark.controller.identity.InitialUsers;

@@ -1,8 +1,8 @@
 package io.tidemark.deploy.storage;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.OsDisk;

@@ -2,8 +2,8 @@ package io.tidemark.deploy.tier;
 
 import io.tidemark.broker.catalog.CatalogOffsets;
 import io.tidemark.broker.catalog.CatalogOffsets.Commit;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

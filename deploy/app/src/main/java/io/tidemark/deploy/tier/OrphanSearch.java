@@ -2,7 +2,7 @@ package io.tidemark.deploy.tier;
 
 import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.broker.catalog.CatalogOffsets;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore.IncompleteUpload;
 import io.tidemark.replication.objectstore.ObjectStore.Removal;

@@ -2,8 +2,8 @@ package io.tidemark.deploy.tier;
 
 import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.broker.catalog.CatalogTopic;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.tidemark.deploy.tier;
 
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.tidemark.deploy.tier;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.StoreHealth;
 import java.io.IOException;

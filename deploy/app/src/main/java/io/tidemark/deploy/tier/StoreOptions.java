@@ -1,7 +1,7 @@
 package io.tidemark.deploy.tier;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.port.OsDisk;

@@ -2,13 +2,13 @@ package io.tidemark.deploy.tier;
 
 import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.broker.catalog.CatalogTopic;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.Durations;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Table;
+import io.tidemark.cli.Converters;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.deploy.tier.OrphanSearch.Orphans;
 import io.tidemark.replication.objectstore.ObjectStore;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 final class SweepCommand extends StoreCommand {
     private static final Pattern TOPIC_ID = Pattern.compile("[A-Za-z0-9_-]{21}[AQgw]");
 
-    @Option(names = "--min-age", paramLabel = "DURATION", defaultValue = "1h", converter = Durations.class, description = "Leave "
+    @Option(names = "--min-age", paramLabel = "DURATION", defaultValue = "1h", converter = Converters.ToDuration.class, description = "Leave "
             + "younger incomplete uploads, and younger offsets and heartbeats of deleted topics. Default: ${DEFAULT-VALUE}.")
     private Duration minAge;
 

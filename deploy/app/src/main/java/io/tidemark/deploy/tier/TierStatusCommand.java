@@ -1,16 +1,16 @@
 package io.tidemark.deploy.tier;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.NodeStatusResult;
-import io.tidemark.cli.health.Wording;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.JsonLines.OmitNull;
-import io.tidemark.cli.show.Table;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.JsonLines.OmitNull;
+import io.tidemark.common.admin.text.Table;
+import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;

@@ -3,7 +3,7 @@ package io.tidemark.deploy.helm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.deploy.Tidemark;
 import io.tidemark.deploy.helm.RenderedChart.ProgramExit;
 import java.io.PrintWriter;

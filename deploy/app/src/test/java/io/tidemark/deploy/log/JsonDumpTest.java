@@ -2,7 +2,7 @@ package io.tidemark.deploy.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.controller.inspect.MetadataEntrySink.EntryPosition;
 import io.tidemark.controller.inspect.MetadataLogReplay.ReplayResult;

@@ -2,7 +2,7 @@ package io.tidemark.deploy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.controller.identity.InitialUsers;

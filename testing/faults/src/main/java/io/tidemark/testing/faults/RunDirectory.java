@@ -1,7 +1,7 @@
 package io.tidemark.testing.faults;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.testing.faults.injection.FaultKind;
 import java.io.IOException;
 import java.io.Writer;

@@ -1,8 +1,8 @@
 package io.tidemark.testing.faults;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.report.ReportPage;
 import io.tidemark.cli.verify.report.ReportedRun;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.testing.faults.machine.Product;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.tidemark.testing.faults;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.verify.check.Anomaly;
 import io.tidemark.cli.verify.check.CheckResult;
 import io.tidemark.cli.verify.check.CheckResult.Finding;
 import io.tidemark.cli.verify.check.HistoryChecker;
 import io.tidemark.cli.verify.history.HistoryReader;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.testing.faults.result.WorkloadTotals;
 import io.tidemark.testing.faults.result.WritePauses;
 import io.tidemark.testing.faults.result.WritePauses.WritePause;

@@ -11,14 +11,15 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.search.RecordMatcher.FilterResult;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.Position;
-import io.tidemark.cli.record.MalformedLine;
-import io.tidemark.cli.record.RecordJson;
-import io.tidemark.cli.record.RecordJsonParser;
-import io.tidemark.cli.search.SearchCursor;
-import io.tidemark.cli.search.SearchFilters;
-import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.records.MalformedLine;
+import io.tidemark.common.admin.records.RecordJson;
+import io.tidemark.common.admin.records.RecordJsonParser;
+import io.tidemark.common.admin.records.SearchCursor;
+import io.tidemark.common.admin.records.SearchFilters;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.status.ScanFilter;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.testing.fuzz.FuzzInput;
@@ -36,7 +37,6 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /** What users type to search, consume and produce: filters, positions, cursors, and records as JSON. */
 public final class FilterFuzzer implements FuzzTarget {
@@ -71,10 +71,10 @@ public final class FilterFuzzer implements FuzzTarget {
                 case 1 -> checkText(SearchFilters.of(in.text(), true, in.text(), in.text(), null), in.rest());
                 case 2 -> checkCursor(SearchCursor.decode(in.text()));
                 case 3 -> checkRecord(RecordJsonParser.parse("orders", in.text().getBytes(UTF_8)));
-                default -> new Position.Converter().convert(in.text());
+                default -> Position.parse(in.text(), SystemClock.INSTANCE);
             }
             return true;
-        } catch (CommandException | MalformedLine | TypeConversionException _) {
+        } catch (CommandException | MalformedLine _) {
             return false;
         }
     }

@@ -2,7 +2,7 @@ package io.tidemark.deploy.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;

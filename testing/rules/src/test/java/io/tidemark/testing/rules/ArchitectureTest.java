@@ -35,7 +35,9 @@ class ArchitectureTest {
     private static final Map<String, String> OPENS_FILES = Map.of( //
             PORT, "it is the port", //
             "io.tidemark.common.config", "reads server.properties before there is a disk to hand in", //
-            "io.tidemark.cli", "an operator's files: property files, reassignment plans", //
+            "io.tidemark.common.admin.cluster", "an operator's property files", //
+            "io.tidemark.common.admin.plan", "an operator's reassignment plans", //
+            "io.tidemark.cli", "an operator's files: profiles, schemas, records", //
             "io.tidemark.deploy", "an operator's files, given on the command line");
 
     /** The packages whose commands write to a terminal. */
@@ -143,18 +145,11 @@ class ArchitectureTest {
     private static List<String> forbidden(String parent, Map<String, Set<String>> plan) {
         return HOUSE.stream()
                 .flatMap(each -> each.getDirectDependenciesFromSelf().stream())
-                .filter(each -> breaksPlan(parent, plan, each) && !isConsoleAsClient(each))
+                .filter(each -> breaksPlan(parent, plan, each))
                 .map(Dependency::getDescription)
                 .sorted()
                 .distinct()
                 .toList();
-    }
-
-    /** The console is a client of the cluster, and shares the code of the commands. */
-    private static boolean isConsoleAsClient(Dependency dependency) {
-        return dependency.getOriginClass().getPackageName().startsWith(CONSOLE)
-                && dependency.getTargetClass().getPackageName().startsWith("io.tidemark.cli")
-                && !dependency.getTargetClass().isAnnotatedWith("picocli.CommandLine$Command");
     }
 
     private static boolean breaksPlan(String parent, Map<String, Set<String>> plan, Dependency dependency) {

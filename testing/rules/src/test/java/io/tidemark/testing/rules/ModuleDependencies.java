@@ -36,7 +36,9 @@ final class ModuleDependencies {
             Map.entry("access", Set.of("port", "id", "metadata", "config", "plugin")), //
             Map.entry("quota", Set.of("metadata")), //
             Map.entry("tls", Set.of("port", "config", "metrics")), //
-            Map.entry("sasl", Set.of("port", "config", "metadata", "access", "plugin")));
+            Map.entry("sasl", Set.of("port", "config", "metadata", "access", "plugin")), //
+            Map.entry("admin", Set.of("port", "text", "config", "metadata", "access", "quota", "sasl", "status",
+                    "mirror", "schema", "balance")));
 
     private ModuleDependencies() {}
 

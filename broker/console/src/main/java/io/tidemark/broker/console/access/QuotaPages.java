@@ -9,9 +9,9 @@ import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.quotas.QuotaEntities;
-import io.tidemark.cli.quotas.QuotaValue;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.QuotaEntities;
+import io.tidemark.common.admin.access.QuotaValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,6 @@ import java.util.Map;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /** Lists, sets and removes quotas. For each type of entity a parameter has the name, or {@code each-TYPE} is set. */
 public final class QuotaPages {
@@ -66,11 +65,7 @@ public final class QuotaPages {
     }
 
     private static PageResult set(Visit visit) throws CommandException {
-        try {
-            return change(visit, QuotaValue.parse(visit.require("key"), visit.require("value").strip()));
-        } catch (TypeConversionException e) {
-            throw new CommandException(String.valueOf(e.getMessage()), e);
-        }
+        return change(visit, QuotaValue.parse(visit.require("key"), visit.require("value").strip()));
     }
 
     private static PageResult change(Visit visit, @Nullable Double value) throws CommandException {

@@ -7,10 +7,10 @@ import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.clients.ClusterClients;
-import io.tidemark.cli.clients.ClusterClients.ConnectionLine;
-import io.tidemark.cli.clients.ClusterClients.TopicClientLine;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClients;
+import io.tidemark.common.admin.cluster.ClusterClients.ConnectionLine;
+import io.tidemark.common.admin.cluster.ClusterClients.TopicClientLine;
 import io.tidemark.common.status.ClientsRequest;
 
 /** Lists who is connected, and who uses a topic. */

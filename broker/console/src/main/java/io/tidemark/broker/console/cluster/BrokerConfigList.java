@@ -3,7 +3,7 @@ package io.tidemark.broker.console.cluster;
 import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.clients.admin.Config;

@@ -10,20 +10,18 @@ import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.health.ClusterDiagnosis;
-import io.tidemark.cli.health.ObservedCluster;
-import io.tidemark.cli.health.ObservedQuorum;
-import io.tidemark.cli.health.Subject;
-import io.tidemark.cli.health.read.ClusterReader;
-import io.tidemark.cli.status.Explainer;
-import io.tidemark.cli.status.Explanation;
-import io.tidemark.cli.status.StatusText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.health.ClusterDiagnosis;
+import io.tidemark.common.admin.health.HealthFinding;
+import io.tidemark.common.admin.health.ObservedCluster;
+import io.tidemark.common.admin.health.ObservedQuorum;
+import io.tidemark.common.admin.health.Subject;
+import io.tidemark.common.admin.health.read.ClusterReader;
+import io.tidemark.common.admin.health.read.Explainer;
+import io.tidemark.common.admin.health.read.Explanation;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.TopicEvent;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +37,7 @@ public final class OverviewPages {
 
     public record Overview(OwnView own, boolean hasChanged) implements View {}
 
-    public record HealthVerdict(StatusText status, int againInMs) implements View {}
+    public record HealthVerdict(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<HealthFinding> findings, int againInMs) implements View {}
 
     public record NodeList(ObservedCluster cluster, ClusterDiagnosis diagnosis) implements View {}
 
@@ -79,7 +77,7 @@ public final class OverviewPages {
         // Without a quorum, the time has gone into waiting.
         long workMs = cluster.quorum() instanceof ObservedQuorum.Led ? visit.clock().monotonicMs() - startMs
                 : 0;
-        return new PagePart(new HealthVerdict(new StatusText(cluster, diagnosis, diagnosis.findings()),
+        return new PagePart(new HealthVerdict(cluster, diagnosis, diagnosis.findings(),
                 Math.clamp(REST_FACTOR * workMs, MIN_DIAGNOSIS_INTERVAL_MS,
                         MAX_DIAGNOSIS_INTERVAL_MS)));
     }
@@ -96,7 +94,7 @@ public final class OverviewPages {
         String name = visit.text(kind.toString());
         String title = "Explain " + kind + " " + name;
         return new FullPage(MenuItem.OVERVIEW, title, new ExplainedSubject(title,
-                new Explainer(visit.cluster(), new PrintWriter(Writer.nullWriter())).explain(kind, name)));
+                new Explainer(visit.cluster(), _ -> {}).explain(kind, name)));
     }
 
     private static PageResult changes(Visit visit) throws CommandException {

@@ -1,8 +1,8 @@
 package io.tidemark.broker.console.cluster;
 
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ControllerSilence;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ControllerSilence;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.util.Collection;

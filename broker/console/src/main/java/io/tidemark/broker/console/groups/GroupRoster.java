@@ -1,10 +1,10 @@
 package io.tidemark.broker.console.groups;
 
 import io.tidemark.broker.console.web.Paged;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.groups.kind.KnownGroup;
-import io.tidemark.cli.groups.kind.StreamsTopics;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.groups.KnownGroup;
+import io.tidemark.common.admin.groups.StreamsTopics;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.console.groups;
 
 import io.tidemark.broker.console.web.TimeChart;
-import io.tidemark.cli.groups.progress.TotalLag;
+import io.tidemark.common.admin.groups.TotalLag;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -3,7 +3,7 @@ package io.tidemark.broker.console.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
-import io.tidemark.cli.cluster.ClientTransport;
+import io.tidemark.common.admin.cluster.ClientTransport;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -1,8 +1,9 @@
 package io.tidemark.broker.console.link;
 
-import io.tidemark.cli.cluster.ClientTransport;
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.admin.cluster.ClientTransport;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -55,8 +56,7 @@ import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * Builds Kafka's clients on a {@link LinkSelector}. The constructors that take a network client are not public, so they
- * are called by reflection; a test uses each of them, in case a new version of the library changes one.
+ * Builds Kafka's clients on a {@link LinkSelector}.
  *
  * @param self the broker that serves the console
  */
@@ -75,6 +75,40 @@ record LinkTransport(Node self, KafkaPrincipal user,
         }
     };
 
+    /** A constructor or static method that takes a network client. Kafka has no public ones, so this uses reflection. */
+    record ClientFactory<T>(Class<?> owner, @Nullable String method, List<Class<?>> parameters) {
+        static final ClientFactory<Admin> ADMIN = new ClientFactory<>(KafkaAdminClient.class, "createInternal",
+                List.of(AdminClientConfig.class, AdminMetadataManager.class, KafkaClient.class, Time.class));
+        static final ClientFactory<Producer<byte[], byte[]>> PRODUCER = new ClientFactory<>(KafkaProducer.class, null,
+                List.of(ProducerConfig.class, Serializer.class, Serializer.class, ProducerMetadata.class,
+                        KafkaClient.class, ProducerInterceptors.class, ApiVersions.class, Time.class));
+        static final ClientFactory<Consumer<byte[], byte[]>> CONSUMER = new ClientFactory<>(KafkaConsumer.class, null,
+                List.of(LogContext.class, Time.class, ConsumerConfig.class, Deserializer.class,
+                        Deserializer.class, KafkaClient.class, SubscriptionState.class,
+                        ConsumerMetadata.class, List.class));
+
+        Executable find() throws NoSuchMethodException {
+            Class<?>[] types = parameters.toArray(Class<?>[]::new);
+            Executable found = method == null ? owner.getDeclaredConstructor(types)
+                    : owner.getDeclaredMethod(method, types);
+            found.setAccessible(true);
+            return found;
+        }
+
+        @SuppressWarnings("unchecked") // Reflection returns an Object.
+        T create(@Nullable Object... arguments) {
+            try {
+                return (T) switch (find()) {
+                    case Constructor<?> constructor -> constructor.newInstance(arguments);
+                    case Method factory -> factory.invoke(null, arguments);
+                };
+            } catch (ReflectiveOperationException e) {
+                throw e.getCause() instanceof KafkaException cause ? cause
+                        : new IllegalStateException("failed to create a Kafka client", e);
+            }
+        }
+    }
+
     Admin admin(Map<String, Object> settings) {
         AdminMetadataManager metadata = new AdminMetadataManager(SILENT, BACKOFF_MS, METADATA_AGE_MS, false) {
             // Every broker forwards changes. This way they are in the audit log of the node that has the login.
@@ -91,15 +125,8 @@ record LinkTransport(Node self, KafkaPrincipal user,
             }
         };
         metadata.update(Cluster.bootstrap(bootstrap()), 0);
-        try {
-            Method create = KafkaAdminClient.class.getDeclaredMethod("createInternal",
-                    AdminClientConfig.class, AdminMetadataManager.class, KafkaClient.class, Time.class);
-            create.setAccessible(true);
-            return (Admin) create.invoke(null, new AdminClientConfig(settings), metadata,
-                    network(metadata.updater(), null, new ApiVersions()), Time.SYSTEM);
-        } catch (ReflectiveOperationException e) {
-            throw failure(e);
-        }
+        return ClientFactory.ADMIN.create(new AdminClientConfig(settings), metadata,
+                network(metadata.updater(), null, new ApiVersions()), Time.SYSTEM);
     }
 
     @Override
@@ -109,10 +136,7 @@ record LinkTransport(Node self, KafkaPrincipal user,
                 METADATA_AGE_MS, SILENT, new ClusterResourceListeners());
         metadata.bootstrap(bootstrap());
         ApiVersions versions = new ApiVersions();
-        return LinkTransport.<KafkaProducer<byte[], byte[]>>construct(KafkaProducer.class,
-                List.of(ProducerConfig.class, Serializer.class, Serializer.class, ProducerMetadata.class,
-                        KafkaClient.class, ProducerInterceptors.class, ApiVersions.class, Time.class),
-                config, new ByteArraySerializer(), new ByteArraySerializer(), metadata,
+        return ClientFactory.PRODUCER.create(config, new ByteArraySerializer(), new ByteArraySerializer(), metadata,
                 network(null, metadata, versions), null, versions, Time.SYSTEM);
     }
 
@@ -125,11 +149,7 @@ record LinkTransport(Node self, KafkaPrincipal user,
         ConsumerMetadata metadata = new ConsumerMetadata(config, subscriptions, SILENT,
                 new ClusterResourceListeners());
         metadata.bootstrap(bootstrap());
-        return LinkTransport.<KafkaConsumer<byte[], byte[]>>construct(KafkaConsumer.class,
-                List.of(LogContext.class, Time.class, ConsumerConfig.class, Deserializer.class,
-                        Deserializer.class, KafkaClient.class, SubscriptionState.class,
-                        ConsumerMetadata.class, List.class),
-                SILENT, Time.SYSTEM, config, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
+        return ClientFactory.CONSUMER.create(SILENT, Time.SYSTEM, config, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
                 network(null, metadata, new ApiVersions()), subscriptions, metadata,
                 List.of(new RangeAssignor()));
     }
@@ -164,23 +184,6 @@ record LinkTransport(Node self, KafkaPrincipal user,
         all.put("key." + role, type);
         all.put("value." + role, type);
         return all;
-    }
-
-    @SuppressWarnings("unchecked") // A class literal has no type arguments.
-    private static <T> T construct(Class<? super T> type, List<Class<?>> parameters,
-            @Nullable Object... arguments) {
-        try {
-            Constructor<?> constructor = type.getDeclaredConstructor(parameters.toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return (T) constructor.newInstance(arguments);
-        } catch (ReflectiveOperationException e) {
-            throw failure(e);
-        }
-    }
-
-    private static RuntimeException failure(ReflectiveOperationException e) {
-        return e.getCause() instanceof KafkaException cause ? cause
-                : new IllegalStateException("failed to create a Kafka client", e);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.tidemark.broker.console.link;
 
-import io.tidemark.cli.show.DataSize;
+import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.tidemark.broker.console.link;
 
 import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
 import io.tidemark.broker.net.DelegatedUser;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.status.Delegation;
 import java.net.InetSocketAddress;

@@ -14,7 +14,7 @@ import io.tidemark.broker.http.HttpRefusal;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.http.RequestLogin;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.tidemark.broker.console.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.broker.console.web.Href;
-import io.tidemark.cli.registry.RestJson;
+import io.tidemark.common.admin.registry.RestJson;
 import io.tidemark.common.port.Clock;
 import java.io.IOException;
 import java.net.ConnectException;

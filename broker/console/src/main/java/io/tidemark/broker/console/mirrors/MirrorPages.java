@@ -9,11 +9,11 @@ import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.mirror.MirrorClient;
-import io.tidemark.cli.mirror.MirrorReport;
-import io.tidemark.cli.mirror.MirrorReport.CopyLine;
-import io.tidemark.cli.mirror.MirrorView;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.mirror.MirrorClient;
+import io.tidemark.common.admin.mirror.MirrorReport;
+import io.tidemark.common.admin.mirror.MirrorReport.CopyLine;
+import io.tidemark.common.admin.mirror.MirrorView;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.tidemark.broker.console.records;
 
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.record.RecordPart;
-import io.tidemark.cli.search.SearchFilters;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.records.SearchFilters;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

@@ -2,12 +2,12 @@ package io.tidemark.broker.console.records;
 
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.record.RecordPart;
-import io.tidemark.cli.registry.PayloadDecoder;
-import io.tidemark.cli.registry.PayloadDecoder.DecodedPayload;
-import io.tidemark.cli.registry.RegistryClient;
-import io.tidemark.cli.registry.TaggedPayload;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.registry.PayloadDecoder;
+import io.tidemark.common.admin.registry.PayloadDecoder.DecodedPayload;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.TaggedPayload;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.SchemaLimits;
 import java.util.List;

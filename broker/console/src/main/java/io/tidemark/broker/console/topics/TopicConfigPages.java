@@ -8,7 +8,7 @@ import io.tidemark.broker.console.web.PageResult.SeeOther;
 import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.tidemark.broker.console.link.UserClients;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.RequestHead;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.status.NodeStatusApi;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.tidemark.broker.console.web;
 
-import io.tidemark.cli.health.Wording;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.DataSize;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.admin.text.Wording;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

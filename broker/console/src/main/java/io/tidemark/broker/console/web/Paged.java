@@ -1,6 +1,6 @@
 package io.tidemark.broker.console.web;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import java.util.ArrayList;
 import java.util.Collection;

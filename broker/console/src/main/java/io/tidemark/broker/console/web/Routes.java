@@ -1,6 +1,6 @@
 package io.tidemark.broker.console.web;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

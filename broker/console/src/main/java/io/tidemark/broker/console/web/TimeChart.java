@@ -2,7 +2,7 @@ package io.tidemark.broker.console.web;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.cli.registry.RestJson;
+import io.tidemark.common.admin.registry.RestJson;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,12 +4,13 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.tidemark.broker.console.link.UserClients;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.net.DelegatedUser;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.NodeStatusResult;
-import io.tidemark.cli.cluster.Position;
-import io.tidemark.cli.registry.RegistryClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /** One call of a page: its parameters, and the cluster as its user may see it. Owned by the thread of the handler. */
 public final class Visit implements AutoCloseable {
@@ -146,12 +146,8 @@ public final class Visit implements AutoCloseable {
 
     /** Returns a position in a log, as the commands or the pages write it. */
     public Optional<Position> position(String name) throws CommandException {
-        try {
-            return Optional.of(text(name).strip().replaceFirst(" UTC$", "")).filter(each -> !each.isEmpty())
-                    .map(new Position.Converter()::convert);
-        } catch (TypeConversionException e) {
-            throw new CommandException(String.valueOf(e.getMessage()), e);
-        }
+        String text = text(name).strip().replaceFirst(" UTC$", "");
+        return text.isEmpty() ? Optional.empty() : Optional.of(Position.parse(text, SystemClock.INSTANCE));
     }
 
     /** Returns the constant that a parameter names. */

@@ -3,7 +3,7 @@ package io.tidemark.broker.console.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.apache.kafka.common.serialization.LongSerializer;

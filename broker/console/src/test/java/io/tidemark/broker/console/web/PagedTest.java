@@ -3,7 +3,7 @@ package io.tidemark.broker.console.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.sim.SimulatedClock;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.kafka.acls;
 
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.acls.ClientRole;
-import io.tidemark.cli.acls.ResourceOperations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -35,7 +35,7 @@ final class EntryOptions {
     @Option(names = "--deny-host", paramLabel = "ADDRESS", description = "The host to deny access from. Repeatable.")
     private List<String> deniedHosts = EVERY_HOST;
 
-    @Option(names = "--operation", paramLabel = "NAME", converter = ResourceOperations.class, completionCandidates = ResourceOperations.class, description = "Read, Write, Describe ...; All by default. Repeatable.")
+    @Option(names = "--operation", paramLabel = "NAME", converter = Converters.ToOperation.class, completionCandidates = Converters.ToOperation.class, description = "Read, Write, Describe ...; All by default. Repeatable.")
     private List<AclOperation> operations = List.of(AclOperation.ALL);
 
     @Option(names = PRODUCER, description = "What a producer needs: Write, Describe and Create on the topic.")

@@ -1,14 +1,14 @@
 package io.tidemark.cli.kafka.acls;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.acls.ResourceOperations;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.ResourceOperations;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.Console;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.kafka.configs;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

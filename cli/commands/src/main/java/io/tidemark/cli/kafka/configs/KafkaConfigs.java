@@ -1,13 +1,13 @@
 package io.tidemark.cli.kafka.configs;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.kafka.consumer;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.kafka.ToolProperties;
+import io.tidemark.common.admin.CommandException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

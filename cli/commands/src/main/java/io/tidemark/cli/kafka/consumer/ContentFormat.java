@@ -1,6 +1,6 @@
 package io.tidemark.cli.kafka.consumer;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,18 +1,19 @@
 package io.tidemark.cli.kafka.consumer;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.Position;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.consume.ConsumeLimits;
 import io.tidemark.cli.consume.ConsumeLoop;
 import io.tidemark.cli.consume.RecordPrinter;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.kafka.ToolProperties;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import java.io.BufferedOutputStream;
@@ -72,7 +73,7 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
     @Option(names = "--partition", paramLabel = "N", description = "Only this partition.")
     private @Nullable Integer partition;
 
-    @Option(names = "--offset", paramLabel = "OFFSET", converter = Position.Converter.class, description = "With --partition, where to begin: earliest, latest or an offset.")
+    @Option(names = "--offset", paramLabel = "OFFSET", converter = Converters.ToPosition.class, description = "With --partition, where to begin: earliest, latest or an offset.")
     private @Nullable Position offset;
 
     @Option(names = "--max-messages", paramLabel = "N", description = "Stop after N records.")

@@ -1,12 +1,12 @@
 package io.tidemark.cli.kafka.election;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;

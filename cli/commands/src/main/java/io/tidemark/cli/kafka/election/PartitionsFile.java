@@ -3,7 +3,7 @@ package io.tidemark.cli.kafka.election;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

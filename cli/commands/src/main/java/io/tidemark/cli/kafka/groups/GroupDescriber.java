@@ -1,10 +1,10 @@
 package io.tidemark.cli.kafka.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.groups.DescribedGroup;
-import io.tidemark.cli.groups.kind.GroupOffsets;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.groups.GroupOffsets;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;

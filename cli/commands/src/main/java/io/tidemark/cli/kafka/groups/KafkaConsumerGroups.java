@@ -1,10 +1,10 @@
 package io.tidemark.cli.kafka.groups;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.RemovedOptions;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.tidemark.cli.kafka.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.groups.TopicSelection;
-import io.tidemark.cli.groups.kind.GroupOffsets;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.groups.GroupOffsets;
 import io.tidemark.common.port.IoReason;
 import java.io.IOException;
 import java.io.PrintWriter;

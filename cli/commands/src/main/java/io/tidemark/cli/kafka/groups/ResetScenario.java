@@ -1,8 +1,9 @@
 package io.tidemark.cli.kafka.groups;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.Position;
+import io.tidemark.cli.Converters;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class ResetScenario {
     @Option(names = "--to-offset", paramLabel = "OFFSET", description = "To an offset, or the nearest one in the log.")
     private @Nullable Long toOffset;
 
-    @Option(names = "--to-datetime", paramLabel = "TIME", converter = Position.Converter.class, description = "To the first record since a time, such as 2026-01-31T12:00:00.000; in UTC unless it ends with a zone.")
+    @Option(names = "--to-datetime", paramLabel = "TIME", converter = Converters.ToPosition.class, description = "To the first record since a time, such as 2026-01-31T12:00:00.000; in UTC unless it ends with a zone.")
     private @Nullable Position toDatetime;
 
     @Option(names = "--by-duration", paramLabel = "DURATION", description = "To the first record of a time until now, such as PT1H30M or P7D.")

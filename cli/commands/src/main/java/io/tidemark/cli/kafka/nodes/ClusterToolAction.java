@@ -1,10 +1,10 @@
 package io.tidemark.cli.kafka.nodes;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.kafka.OptionRules;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.kafka.nodes;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ApiVersionsClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ApiVersionsClient;
 import java.util.Map;
 import picocli.CommandLine.Command;
 

@@ -1,11 +1,11 @@
 package io.tidemark.cli.kafka.nodes;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ApiVersionsClient;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.kafka.KafkaTable;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ApiVersionsClient;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.Collection;
 import java.util.Comparator;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;

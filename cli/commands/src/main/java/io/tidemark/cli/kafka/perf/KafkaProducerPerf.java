@@ -1,10 +1,10 @@
 package io.tidemark.cli.kafka.perf;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.perf.EarlyEnd;
 import io.tidemark.cli.perf.Pace;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.kafka.perf;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.kafka.OptionRules;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

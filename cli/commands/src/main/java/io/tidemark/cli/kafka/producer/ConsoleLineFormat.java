@@ -1,8 +1,8 @@
 package io.tidemark.cli.kafka.producer;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.kafka.ToolProperties;
-import io.tidemark.cli.record.MalformedLine;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.MalformedLine;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

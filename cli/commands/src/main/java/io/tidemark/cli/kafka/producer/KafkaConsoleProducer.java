@@ -1,17 +1,17 @@
 package io.tidemark.cli.kafka.producer;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.kafka.ToolProperties;
 import io.tidemark.cli.produce.ProduceCommand;
 import io.tidemark.cli.produce.RecordSender;
 import io.tidemark.cli.produce.TopicLimits;
-import io.tidemark.cli.record.MalformedLine;
 import io.tidemark.cli.show.Terminal;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.records.MalformedLine;
 import io.tidemark.common.text.LineReader;
 import java.io.IOException;
 import java.time.Duration;

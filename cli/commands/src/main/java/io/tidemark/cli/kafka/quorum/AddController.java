@@ -1,9 +1,9 @@
 package io.tidemark.cli.kafka.quorum;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.kafka.quorum;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.kafka.OptionRules;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.port.SystemClock;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import picocli.CommandLine.Command;

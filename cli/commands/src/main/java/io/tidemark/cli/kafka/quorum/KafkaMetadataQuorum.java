@@ -1,12 +1,12 @@
 package io.tidemark.cli.kafka.quorum;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.RemovedOptions;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

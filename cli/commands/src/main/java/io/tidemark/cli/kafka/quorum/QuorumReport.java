@@ -1,6 +1,6 @@
 package io.tidemark.cli.kafka.quorum;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.kafka.quorum;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,13 +1,13 @@
 package io.tidemark.cli.kafka.reassign;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.RemovedOptions;
-import io.tidemark.cli.layout.PlanFile;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.PlanFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

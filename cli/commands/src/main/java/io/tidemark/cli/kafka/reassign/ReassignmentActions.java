@@ -1,16 +1,16 @@
 package io.tidemark.cli.kafka.reassign;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.layout.LayoutBroker;
-import io.tidemark.cli.layout.LayoutPartition;
-import io.tidemark.cli.layout.ObservedLayout;
-import io.tidemark.cli.layout.PlanGoal;
-import io.tidemark.cli.layout.PlannedMove;
-import io.tidemark.cli.layout.ReplicaLayout;
-import io.tidemark.cli.reassign.CopyThrottle;
 import io.tidemark.cli.reassign.Cordons;
-import io.tidemark.cli.reassign.Reassignments;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.CopyThrottle;
+import io.tidemark.common.admin.plan.LayoutBroker;
+import io.tidemark.common.admin.plan.LayoutPartition;
+import io.tidemark.common.admin.plan.ObservedLayout;
+import io.tidemark.common.admin.plan.PlanGoal;
+import io.tidemark.common.admin.plan.PlannedMove;
+import io.tidemark.common.admin.plan.Reassignments;
+import io.tidemark.common.admin.plan.ReplicaLayout;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.tidemark.cli.kafka.reassign;
 
-import io.tidemark.cli.cluster.TopicPartitions;
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.Inline;
-import io.tidemark.cli.show.JsonLines.Key;
-import io.tidemark.cli.show.PartitionJson;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.JsonLines.Key;
+import io.tidemark.common.admin.text.PartitionJson;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;

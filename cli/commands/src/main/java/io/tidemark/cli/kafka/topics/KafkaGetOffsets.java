@@ -1,12 +1,12 @@
 package io.tidemark.cli.kafka.topics;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.AvailableOffsets;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.cluster.LogOffsets;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.kafka.OptionRules;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.AvailableOffsets;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

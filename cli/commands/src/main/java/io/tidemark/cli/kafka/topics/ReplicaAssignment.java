@@ -1,6 +1,6 @@
 package io.tidemark.cli.kafka.topics;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.tidemark.cli.kafka.topics;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.kafka.topics.PartitionFilter.PartitionState;
-import io.tidemark.cli.show.BrokerIdList;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.text.BrokerIdList;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.schemas.transfer;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.Set;
 import picocli.CommandLine.Command;
 

@@ -1,8 +1,8 @@
 package io.tidemark.cli.schemas.transfer;
 
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.SchemaDefinition;
-import io.tidemark.cli.registry.VersionName;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.SchemaDefinition;
+import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.schema.SchemaLimits;
 import java.util.ArrayList;
 import java.util.Comparator;

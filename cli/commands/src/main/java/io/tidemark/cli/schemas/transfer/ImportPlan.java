@@ -2,11 +2,11 @@ package io.tidemark.cli.schemas.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.RestJson;
-import io.tidemark.cli.registry.SettingsClient;
-import io.tidemark.cli.registry.VersionName;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.RestJson;
+import io.tidemark.common.admin.registry.SettingsClient;
+import io.tidemark.common.admin.registry.VersionName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,14 +1,14 @@
 package io.tidemark.cli.schemas.transfer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.RegistryClient;
-import io.tidemark.cli.registry.SettingsClient;
-import io.tidemark.cli.registry.VersionName;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.SettingsClient;
+import io.tidemark.common.admin.registry.VersionName;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

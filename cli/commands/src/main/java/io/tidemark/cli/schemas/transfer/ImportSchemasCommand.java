@@ -1,16 +1,16 @@
 package io.tidemark.cli.schemas.transfer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.cli.registry.RegistryCommand;
-import io.tidemark.cli.registry.SettingsClient;
 import io.tidemark.cli.schemas.transfer.ImportPlan.SettingsChoice;
-import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.SettingsClient;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.port.SystemClock;
 import java.nio.file.Path;
 import java.time.Duration;

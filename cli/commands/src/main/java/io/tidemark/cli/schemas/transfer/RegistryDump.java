@@ -1,13 +1,13 @@
 package io.tidemark.cli.schemas.transfer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.RegistryClient;
-import io.tidemark.cli.registry.RestJson;
-import io.tidemark.cli.registry.SettingsClient;
-import io.tidemark.cli.registry.VersionListing;
-import io.tidemark.cli.registry.VersionName;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.RestJson;
+import io.tidemark.common.admin.registry.SettingsClient;
+import io.tidemark.common.admin.registry.VersionListing;
+import io.tidemark.common.admin.registry.VersionName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

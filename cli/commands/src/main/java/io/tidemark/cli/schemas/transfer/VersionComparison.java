@@ -1,10 +1,10 @@
 package io.tidemark.cli.schemas.transfer;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.registry.RegisteredVersion;
-import io.tidemark.cli.registry.SchemaDefinition;
-import io.tidemark.cli.registry.SchemaLinker;
-import io.tidemark.cli.registry.VersionName;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegisteredVersion;
+import io.tidemark.common.admin.registry.SchemaDefinition;
+import io.tidemark.common.admin.registry.SchemaLinker;
+import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaLimits;

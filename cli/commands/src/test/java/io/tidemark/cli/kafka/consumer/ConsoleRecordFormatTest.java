@@ -3,7 +3,7 @@ package io.tidemark.cli.kafka.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;

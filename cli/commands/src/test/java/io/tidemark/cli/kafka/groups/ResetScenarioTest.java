@@ -3,8 +3,8 @@ package io.tidemark.cli.kafka.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.groups.TopicSelection;
+import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;

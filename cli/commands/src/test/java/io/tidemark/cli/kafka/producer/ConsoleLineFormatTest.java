@@ -3,8 +3,8 @@ package io.tidemark.cli.kafka.producer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.record.MalformedLine;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.MalformedLine;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;

@@ -3,7 +3,7 @@ package io.tidemark.cli.kafka.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import org.junit.jupiter.api.Test;
 
 class TopicFilterTest {

@@ -1,9 +1,9 @@
 package io.tidemark.cli.verify.check;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.HistoryReader;
 import io.tidemark.cli.verify.history.HistoryVisitor;
 import io.tidemark.cli.verify.history.Operation;
+import io.tidemark.common.admin.CommandException;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.tidemark.cli.verify.check;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.check.RunHistory.FinalRead;
 import io.tidemark.cli.verify.history.HistoryVisitor;
 import io.tidemark.cli.verify.history.Operation;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
 import io.tidemark.cli.verify.history.OperationStep;
+import io.tidemark.common.admin.CommandException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.verify.history;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.verify.history;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 
 /** Receives a history in the order of time. */
 public interface HistoryVisitor {

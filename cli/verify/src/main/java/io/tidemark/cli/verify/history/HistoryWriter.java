@@ -1,7 +1,7 @@
 package io.tidemark.cli.verify.history;
 
-import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.JsonLines.OmitNull;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.OmitNull;
 import io.tidemark.common.port.SystemClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.verify.report;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.check.CheckResult;
 import io.tidemark.cli.verify.history.HistoryReader;
 import io.tidemark.cli.verify.history.OperationId;
+import io.tidemark.common.admin.CommandException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

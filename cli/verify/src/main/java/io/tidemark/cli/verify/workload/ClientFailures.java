@@ -1,7 +1,7 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.OperationResult;
+import io.tidemark.common.admin.CommandException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SerializationException;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 import java.time.Duration;
 import org.apache.kafka.common.KafkaException;
 

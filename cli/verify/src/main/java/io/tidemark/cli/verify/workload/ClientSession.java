@@ -1,6 +1,6 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
+import io.tidemark.common.admin.CommandException;
 
 /** What one client of the history does, from its first operation to its last one. Owned by a client loop's thread. */
 interface ClientSession {

@@ -1,7 +1,7 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.StopSignal;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.BoundedPool;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

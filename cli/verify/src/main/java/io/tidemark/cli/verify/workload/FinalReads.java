@@ -1,12 +1,12 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
 import io.tidemark.cli.verify.history.OperationStep;
 import io.tidemark.cli.verify.history.OperationStep.Polled;
 import io.tidemark.cli.verify.history.ReadRecordList;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
 import java.util.ArrayDeque;

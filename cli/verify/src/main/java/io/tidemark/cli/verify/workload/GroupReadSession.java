@@ -1,10 +1,10 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
 import io.tidemark.cli.verify.history.OperationStep.Polled;
 import io.tidemark.cli.verify.history.OperationStep.Position;
+import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.verify.workload;
 
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.verify.history.HistoryWriter;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.function.Consumer;
 
 /**

@@ -1,8 +1,8 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationStep;
+import io.tidemark.common.admin.CommandException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

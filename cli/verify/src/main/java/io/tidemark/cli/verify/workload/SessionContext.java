@@ -1,7 +1,7 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.HistoryClient;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.SystemClock;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.StopSignal;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
 import io.tidemark.cli.verify.history.OperationStep;
 import io.tidemark.cli.verify.history.OperationStep.Polled;
 import io.tidemark.cli.verify.history.OperationStep.Sent;
+import io.tidemark.common.admin.CommandException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.OperationStep;
 import io.tidemark.cli.verify.history.OperationStep.Sent;
+import io.tidemark.common.admin.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,8 @@ import static io.tidemark.cli.verify.history.OperationKind.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.HistoryClient;
+import io.tidemark.common.admin.CommandException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

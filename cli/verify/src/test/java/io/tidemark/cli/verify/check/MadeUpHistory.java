@@ -1,6 +1,5 @@
 package io.tidemark.cli.verify.check;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.HistoryClient;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.history.OperationKind;
@@ -11,6 +10,7 @@ import io.tidemark.cli.verify.history.OperationStep.Position;
 import io.tidemark.cli.verify.history.OperationStep.ReadRecordValue;
 import io.tidemark.cli.verify.history.OperationStep.Sent;
 import io.tidemark.cli.verify.history.OperationStep.Topic;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

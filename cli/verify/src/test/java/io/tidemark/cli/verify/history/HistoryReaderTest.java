@@ -3,12 +3,12 @@ package io.tidemark.cli.verify.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.OperationStep.Polled;
 import io.tidemark.cli.verify.history.OperationStep.Position;
 import io.tidemark.cli.verify.history.OperationStep.ReadRecordValue;
 import io.tidemark.cli.verify.history.OperationStep.Sent;
 import io.tidemark.cli.verify.history.OperationStep.Topic;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

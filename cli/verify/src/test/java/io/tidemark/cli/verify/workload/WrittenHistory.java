@@ -1,11 +1,11 @@
 package io.tidemark.cli.verify.workload;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.HistoryClient;
 import io.tidemark.cli.verify.history.HistoryReader;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.history.Operation;
 import io.tidemark.cli.verify.history.OperationKind;
+import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.tidemark.testing.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
-import io.tidemark.cli.cluster.NodeStatusResult;
-import io.tidemark.cli.cluster.NodeStatusResult.Answered;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.TidemarkCluster;

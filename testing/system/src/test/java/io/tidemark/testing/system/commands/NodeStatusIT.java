@@ -2,14 +2,14 @@ package io.tidemark.testing.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
-import io.tidemark.cli.cluster.NodeStatusResult;
-import io.tidemark.cli.cluster.NodeStatusResult.Answered;
-import io.tidemark.cli.cluster.NodeStatusResult.NotAnswered;
-import io.tidemark.cli.cluster.NodeStatusResult.Reason;
-import io.tidemark.cli.health.ObservedCluster;
-import io.tidemark.cli.health.read.ClusterReader;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
+import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
+import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
+import io.tidemark.common.admin.health.ObservedCluster;
+import io.tidemark.common.admin.health.read.ClusterReader;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;

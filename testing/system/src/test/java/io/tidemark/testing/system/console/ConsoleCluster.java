@@ -3,7 +3,7 @@ package io.tidemark.testing.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.console.web.Href;
-import io.tidemark.cli.registry.RestJson;
+import io.tidemark.common.admin.registry.RestJson;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.InProcessCommand;

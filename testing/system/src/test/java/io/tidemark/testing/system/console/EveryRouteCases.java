@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.console.ConsoleSections;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.Routes.RouteName;
-import io.tidemark.cli.search.SearchCursor;
+import io.tidemark.common.admin.records.SearchCursor;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.List;

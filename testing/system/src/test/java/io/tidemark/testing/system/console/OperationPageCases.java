@@ -3,12 +3,12 @@ package io.tidemark.testing.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.layout.PlannedMove;
-import io.tidemark.cli.reassign.CopyThrottle;
-import io.tidemark.cli.reassign.Reassignments;
-import io.tidemark.cli.registry.RestJson;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.CopyThrottle;
+import io.tidemark.common.admin.plan.PlannedMove;
+import io.tidemark.common.admin.plan.Reassignments;
+import io.tidemark.common.admin.registry.RestJson;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Path;

@@ -1,0 +1,121 @@
+package io.tidemark.cli.groups;
+
+import io.tidemark.cli.Converters;
+import io.tidemark.cli.GracefulShutdown;
+import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.cli.show.Progress;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.cluster.ResourceSettings;
+import io.tidemark.common.admin.redrive.LetterFilter;
+import io.tidemark.common.admin.redrive.RedriveLoop.Wanted;
+import io.tidemark.common.admin.redrive.RedriveReport;
+import io.tidemark.common.admin.redrive.RedriveRun;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.SystemClock;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sends dead letters back to where they came from. */
+@Command(name = "redrive", description = "Sends the dead letters of a share group back to their source topics, each once. "
+        + "Without --yes it only shows what would be sent.", footer = {"", "Examples:",
+            "  tidemark groups redrive packers --dry-run",
+            "  tidemark groups redrive packers --topic orders --from 2h --yes"})
+public final class RedriveCommand extends ConnectingCommand {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+
+    @Parameters(paramLabel = "GROUP")
+    private String group;
+
+    @Option(names = "--topic", paramLabel = "TOPIC", description = "Only dead letters that came from this topic; may be repeated.")
+    private Set<String> topics = new LinkedHashSet<>();
+
+    @Option(names = "--from", paramLabel = "POSITION", converter = Converters.ToPosition.class, description = "Only dead letters from this position on: "
+            + Position.FORMS + ".")
+    private @Nullable Position from;
+
+    @Option(names = "--to", paramLabel = "POSITION", converter = Converters.ToPosition.class, description = "Only dead letters before this position.")
+    private @Nullable Position to;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Only dead letters with this text in their reason.")
+    private @Nullable String reason;
+
+    @Option(names = "--key", paramLabel = "KEY", description = "Only records with this key.")
+    private @Nullable String key;
+
+    @Option(names = "--max", paramLabel = "N", description = "Stop after N records.")
+    private long max = Long.MAX_VALUE;
+
+    @Option(names = "--dead-letter-topic", paramLabel = "TOPIC", description = "Where the dead letters are (default: the group's "
+            + RedriveRun.LETTERS_TOPIC + ").")
+    private @Nullable String lettersTopic;
+
+    @Option(names = "--yes", description = "Confirm sending them.")
+    private boolean isSure;
+
+    @Option(names = "--dry-run", description = "Show what would be sent, but send nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--json", description = "One JSON object per line for each dead letter.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws CommandException {
+        if (max < 1)
+            throw usageError("--max must be at least 1");
+        Clock clock = SystemClock.INSTANCE;
+        RedriveReport report;
+        try (ClusterClient clusterClient = options.connect();
+                Progress progress = new Progress(err(), clock)) {
+            report = new RedriveReport(json ? new JsonLines(out()) : null, !isSending(), progress::update, clock);
+            RedriveRun run = new RedriveRun(clusterClient,
+                    new Wanted(group, new LetterFilter(topics, reason, key), max), from, to, isSending(),
+                    clock);
+            try (GracefulShutdown _ = new GracefulShutdown(run::stop, STOP_TIMEOUT)) {
+                run.run(lettersTopic(clusterClient), report);
+            }
+        }
+        if (!json)
+            report.print(out());
+        out().flush();
+        return result(report);
+    }
+
+    private int result(RedriveReport report) throws CommandException {
+        if (!isSure && !dryRun && report.sent() > 0)
+            throw new CommandException("Nothing was sent: this would send "
+                    + ConsoleText.count(report.sent(), "record") + "; add --yes to confirm");
+        if (!dryRun && report.skipped() > 0)
+            throw new CommandException(
+                    ConsoleText.count(report.skipped(), "dead letter") + " could not be sent back");
+        if (report.sent() == 0 && !json)
+            out().println("No dead letters to send");
+        return 0;
+    }
+
+    private String lettersTopic(ClusterClient clusterClient) throws CommandException {
+        if (lettersTopic != null)
+            return lettersTopic;
+        String configured = ResourceSettings.read(clusterClient, ConfigResource.Type.GROUP, group)
+                .text(RedriveRun.LETTERS_TOPIC);
+        if (configured.isEmpty())
+            throw new CommandException(
+                    "The group '" + group + "' has no dead letters: its " + RedriveRun.LETTERS_TOPIC
+                            + " is not set; --dead-letter-topic names another topic");
+        return configured;
+    }
+
+    private boolean isSending() {
+        return isSure && !dryRun;
+    }
+
+}

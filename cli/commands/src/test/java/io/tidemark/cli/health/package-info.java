@@ -1,5 +1,0 @@
-/** Tests the diagnosis of clusters and groups on values, without a cluster. */
-@NullMarked
-package io.tidemark.cli.health;
-
-import org.jspecify.annotations.NullMarked;

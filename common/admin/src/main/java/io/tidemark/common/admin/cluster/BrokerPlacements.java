@@ -1,0 +1,80 @@
+package io.tidemark.common.admin.cluster;
+
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
+import io.tidemark.common.status.BrokerPlacement;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
+
+/**
+ * How many replicas the brokers have, also of topics that the client may not describe, and which are cordoned.
+ *
+ * @param statuses those of the brokers that responded
+ */
+public record BrokerPlacements(List<NodeStatusResponse> statuses) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** Asks those of the brokers that are running. */
+    public static BrokerPlacements read(ClusterClient client, Collection<Node> brokers)
+            throws CommandException {
+        return of(client.nodeStatusClient().ask(brokers.stream().filter(each -> !each.isFenced()).toList(),
+                NodeStatusRequest.newBuilder().setIncludePlacements(true).build(), TIMEOUT).values());
+    }
+
+    public static BrokerPlacements of(Collection<NodeStatusResult> results) {
+        return new BrokerPlacements(results.stream().filter(Answered.class::isInstance)
+                .map(each -> ((Answered) each).status()).toList());
+    }
+
+    /** Whether all brokers that responded are of a release with cordons. */
+    public boolean isSupported() {
+        return !statuses.isEmpty() && statuses.stream().allMatch(each -> each.getPlacementsCount() > 0);
+    }
+
+    public boolean hasResponded(int id) {
+        return statuses.stream().anyMatch(each -> each.getNodeId() == id);
+    }
+
+    /** Returns what a broker reports of itself, or else what the newest metadata has; empty for an unknown broker. */
+    public Optional<BrokerPlacement> find(int id) {
+        return statuses.stream().filter(each -> each.getPlacementsCount() > 0)
+                .max(Comparator.comparing((NodeStatusResponse each) -> each.getNodeId() == id)
+                        .thenComparingLong(NodeStatusResponse::getMetadataOffset))
+                .flatMap(each -> in(each, id));
+    }
+
+    /** As {@link #find}, with no replicas and no cordon for an unknown broker. */
+    public BrokerPlacement get(int id) {
+        return find(id).orElse(BrokerPlacement.getDefaultInstance());
+    }
+
+    public Stream<Integer> drainedAutomatically() {
+        return statuses.stream().flatMap(each -> each.getPlacementsList().stream())
+                .filter(BrokerPlacement::getDrainedAutomatically).map(BrokerPlacement::getBrokerId)
+                .distinct();
+    }
+
+    /** Whether all responses agree on a fact about a broker. */
+    public boolean agree(int id, Predicate<BrokerPlacement> fact) {
+        return statuses.stream().flatMap(each -> in(each, id).stream()).allMatch(fact);
+    }
+
+    /** Whether a broker was drained by a command, and has been restarted since. Plans use it again. */
+    public boolean isBackFromMaintenance(int id) {
+        BrokerPlacement broker = get(id);
+        return broker.getCordonedSinceStart() && broker.getReplicas() == 0
+                && !broker.getDrainedAutomatically();
+    }
+
+    private static Optional<BrokerPlacement> in(NodeStatusResponse status, int id) {
+        return status.getPlacementsList().stream().filter(each -> each.getBrokerId() == id).findFirst();
+    }
+}

@@ -1,0 +1,156 @@
+package io.tidemark.common.admin.cluster;
+
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.Position.AtOffset;
+import io.tidemark.common.admin.cluster.Position.AtTime;
+import io.tidemark.common.admin.cluster.Position.BeforeEnd;
+import io.tidemark.common.admin.cluster.Position.End;
+import io.tidemark.common.port.SystemClock;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up offsets by position or time with ListOffsets requests. Owned by one thread, which it blocks. */
+public final class LogOffsets {
+    /** How long a lookup that goes on without unavailable partitions waits for a leader's response. */
+    private static final int AVAILABLE_TIMEOUT_MS = 10_000;
+
+    private final ClusterClient clusterClient;
+    private final PartitionLeaders leaders;
+    private final IsolationLevel isolation;
+
+    /** Counts the records of open transactions, too. */
+    public LogOffsets(ClusterClient clusterClient) {
+        this(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /**
+     * Creates the lookup; the end of a log is the first offset that a consumer with this isolation level cannot read
+     * yet.
+     */
+    public LogOffsets(ClusterClient clusterClient, IsolationLevel isolation) {
+        this.clusterClient = clusterClient;
+        this.leaders = new PartitionLeaders(clusterClient);
+        this.isolation = isolation;
+    }
+
+    public Map<TopicPartition, Long> earliest(Collection<TopicPartition> partitions) throws CommandException {
+        return list(partitions, OffsetSpec.earliest());
+    }
+
+    public Map<TopicPartition, Long> latest(Collection<TopicPartition> partitions) throws CommandException {
+        return list(partitions, OffsetSpec.latest());
+    }
+
+    /** The offset of a position in each partition, limited to the range of the log. */
+    public Map<TopicPartition, Long> at(Position position, Collection<TopicPartition> partitions)
+            throws CommandException {
+        return switch (position) {
+            case End.EARLIEST -> earliest(partitions);
+            case End.LATEST -> latest(partitions);
+            case AtOffset(long offset) -> within(partitions, (_, _) -> offset);
+            case BeforeEnd(long offsets) -> within(partitions, (_, end) -> end - offsets);
+            case AtTime(long timestampMs) -> since(partitions, timestampMs);
+        };
+    }
+
+    /** Like {@link #at}, for a command that deletes or skips records: fails if the position is beyond an end. */
+    public Map<TopicPartition, Long> notBeyondEnd(Position position, Collection<TopicPartition> partitions)
+            throws CommandException {
+        if (position instanceof AtOffset(long offset))
+            return notBeyondEnd(partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset)));
+        if (position instanceof AtTime(long timestampMs))
+            PositionCheck.requirePast(timestampMs, SystemClock.INSTANCE.wallMs());
+        return at(position, partitions);
+    }
+
+    /** Like {@link #nearest}, but fails if an offset is beyond the end of its log. */
+    public Map<TopicPartition, Long> notBeyondEnd(Map<TopicPartition, Long> offsets) throws CommandException {
+        Map<TopicPartition, Long> starts = earliest(offsets.keySet());
+        Map<TopicPartition, Long> ends = latest(offsets.keySet());
+        PositionCheck.requireInLogs(offsets, starts, ends);
+        return clamp(starts, ends, (partition, _) -> Objects.requireNonNull(offsets.get(partition)));
+    }
+
+    /** Looks up the offsets of those partitions whose leaders respond, for a command that shows what it can. */
+    public AvailableOffsets available(Collection<TopicPartition> partitions, OffsetSpec spec)
+            throws CommandException {
+        Map<TopicPartition, String> missing = leaders.missing(partitions);
+        List<TopicPartition> led = partitions.stream().filter(each -> !missing.containsKey(each)).toList();
+        ListOffsetsResult result = request(led, spec, AVAILABLE_TIMEOUT_MS);
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (TopicPartition each : led) {
+            // A failure becomes a value first: ClusterClient would ask a node for the cause of each timeout.
+            KafkaFuture<ListOffsetsResultInfo> found = result.partitionResult(each);
+            Throwable failure = found.toCompletionStage().handle((_, cause) -> cause).toCompletableFuture()
+                    .join();
+            if (failure == null)
+                offsets.put(each, clusterClient.await(found).offset());
+            else
+                missing.put(each, failure instanceof TimeoutException ? "no response from the leader"
+                        : Errors.forException(failure).name());
+        }
+        return new AvailableOffsets(offsets, missing);
+    }
+
+    /** Replaces offsets outside of a log by the nearest one in it. */
+    public Map<TopicPartition, Long> nearest(Map<TopicPartition, Long> offsets) throws CommandException {
+        return within(offsets.keySet(), (partition, _) -> Objects.requireNonNull(offsets.get(partition)));
+    }
+
+    /** Applies a function to the partitions and their ends, and limits the results to the range of each log. */
+    private Map<TopicPartition, Long> within(Collection<TopicPartition> partitions,
+            ToLongBiFunction<TopicPartition, Long> offsetOf) throws CommandException {
+        return clamp(earliest(partitions), latest(partitions), offsetOf);
+    }
+
+    private static Map<TopicPartition, Long> clamp(Map<TopicPartition, Long> first,
+            Map<TopicPartition, Long> ends,
+            ToLongBiFunction<TopicPartition, Long> offsetOf) {
+        Map<TopicPartition, Long> nearest = new HashMap<>(ends);
+        nearest.replaceAll((partition, end) -> Math.clamp(offsetOf.applyAsLong(partition, end),
+                Math.min(end, Objects.requireNonNull(first.get(partition))), end));
+        return nearest;
+    }
+
+    private Map<TopicPartition, Long> since(Collection<TopicPartition> partitions, long timestampMs)
+            throws CommandException {
+        // The ends come first, since a later one would be behind records that arrive after the lookup.
+        Map<TopicPartition, Long> ends = latest(partitions);
+        Map<TopicPartition, Long> found = list(partitions, OffsetSpec.forTimestamp(timestampMs));
+        found.replaceAll(
+                (partition, offset) -> offset < 0 ? Objects.requireNonNull(ends.get(partition)) : offset);
+        return found;
+    }
+
+    private Map<TopicPartition, Long> list(Collection<TopicPartition> partitions, OffsetSpec spec)
+            throws CommandException {
+        leaders.require(partitions);
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        clusterClient.await(request(partitions, spec, null).all())
+                .forEach((partition, info) -> offsets.put(partition, info.offset()));
+        return offsets;
+    }
+
+    private ListOffsetsResult request(Collection<TopicPartition> partitions, OffsetSpec spec,
+            @Nullable Integer timeoutMs) {
+        Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
+        partitions.forEach(partition -> specs.put(partition, spec));
+        return clusterClient.admin().listOffsets(specs,
+                new ListOffsetsOptions(isolation).timeoutMs(timeoutMs));
+    }
+}

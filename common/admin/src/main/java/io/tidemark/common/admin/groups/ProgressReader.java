@@ -1,0 +1,144 @@
+package io.tidemark.common.admin.groups;
+
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.UnreadRange;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads the positions of groups, and what they have left to read. Owned by one thread, which it blocks. */
+public final class ProgressReader {
+    private static final int GROUPS_AT_ONCE = 200;
+    private static final int TIMEOUT_MS = 5_000;
+
+    private final ClusterClient cluster;
+    private final Clock clock;
+    private final Predicate<String> isWantedTopic;
+
+    public ProgressReader(ClusterClient cluster, Clock clock) {
+        this(cluster, clock, _ -> true);
+    }
+
+    public ProgressReader(ClusterClient cluster, Clock clock, Predicate<String> isWantedTopic) {
+        this.cluster = cluster;
+        this.clock = clock;
+        this.isWantedTopic = isWantedTopic;
+    }
+
+    /** Returns the lag of each group. It is unknown for one whose offsets cannot be read. */
+    public Map<String, TotalLag> totals(List<GroupListing> groups) throws CommandException {
+        Map<String, TotalLag> totals = new HashMap<>();
+        for (List<GroupListing> part : groups.stream().gather(Gatherers.windowFixed(GROUPS_AT_ONCE))
+                .toList()) {
+            Map<String, List<ReadPosition>> stored = new HashMap<>();
+            request(part.stream()
+                    .collect(Collectors.toMap(GroupListing::groupId,
+                            each -> each.type().equals(Optional.of(GroupType.SHARE)), (one, _) -> one)))
+                    .forEach((group, offsets) -> stored.put(group, offsets.toCompletionStage()
+                            .exceptionally(_ -> List.of()).toCompletableFuture().join()));
+            UnaryOperator<ReadPosition> complete = completion(
+                    stored.values().stream().flatMap(List::stream).toList());
+            stored.forEach((group, positions) -> totals.put(group,
+                    TotalLag.of(positions.stream().map(complete).toList())));
+        }
+        return totals;
+    }
+
+    /** Returns the positions of one group, in the order of their partitions. */
+    public List<ReadPosition> positions(String group, boolean isShareGroup) throws CommandException {
+        List<ReadPosition> stored = cluster
+                .await(Objects.requireNonNull(request(Map.of(group, isShareGroup)).get(group)));
+        return stored.stream().map(completion(stored))
+                .sorted(Comparator.comparing(ReadPosition::partition, TopicPartitions.BY_NAME)).toList();
+    }
+
+    private Map<String, KafkaFuture<List<ReadPosition>>> request(Map<String, Boolean> isShareGroup) {
+        Map<String, ListShareGroupOffsetsSpec> shares = new HashMap<>();
+        Map<String, ListConsumerGroupOffsetsSpec> others = new HashMap<>();
+        isShareGroup.forEach((group, isShare) -> {
+            if (isShare)
+                shares.put(group, new ListShareGroupOffsetsSpec());
+            else
+                others.put(group, new ListConsumerGroupOffsetsSpec());
+        });
+        var starts = cluster.admin().listShareGroupOffsets(shares,
+                new ListShareGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
+        var commits = cluster.admin().listConsumerGroupOffsets(others,
+                new ListConsumerGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
+        Map<String, KafkaFuture<List<ReadPosition>>> all = new HashMap<>();
+        shares.keySet().forEach(
+                each -> all.put(each, starts.partitionsToOffsetInfo(each).thenApply(found -> stored(found,
+                        SharePartitionOffsetInfo::startOffset, SharePartitionOffsetInfo::lag))));
+        others.keySet().forEach(each -> all.put(each, commits.partitionsToOffsetAndMetadata(each)
+                .thenApply(found -> stored(found, OffsetAndMetadata::offset, _ -> Optional.empty()))));
+        return all;
+    }
+
+    private <T> List<ReadPosition> stored(Map<TopicPartition, T> found, ToLongFunction<T> offset,
+            Function<T, Optional<Long>> lag) {
+        return found.entrySet().stream()
+                .filter(each -> each.getValue() != null && isWantedTopic.test(each.getKey().topic()))
+                .map(each -> new ReadPosition(each.getKey(), offset.applyAsLong(each.getValue()),
+                        Optional.empty(), lag.apply(each.getValue()), Optional.empty()))
+                .toList();
+    }
+
+    /** Asks the leaders about all positions, and returns what adds their answers to one. */
+    private UnaryOperator<ReadPosition> completion(List<ReadPosition> stored) throws CommandException {
+        Map<TopicPartition, Long> ends = offsets(stored.stream(), OffsetSpec.latest());
+        Map<TopicPartition, Long> starts = offsets(
+                stored.stream().filter(each -> each.offset() < ends.getOrDefault(each.partition(), 0L)),
+                OffsetSpec.earliest());
+        Function<ReadPosition, UnreadRange> range = each -> UnreadRange.newBuilder()
+                .setTopic(each.partition().topic()).setPartition(each.partition().partition())
+                .setFrom(Math.max(each.offset(), starts.getOrDefault(each.partition(), 0L)))
+                .setTo(ends.getOrDefault(each.partition(), 0L)).build();
+        Map<UnreadRange, UnreadRange> answers = NextRecords.read(cluster,
+                stored.stream().map(range).filter(each -> each.getFrom() < each.getTo()).distinct().toList());
+        return each -> ends.containsKey(each.partition())
+                ? complete(each, answers.getOrDefault(range.apply(each), range.apply(each))) : each;
+    }
+
+    private Map<TopicPartition, Long> offsets(Stream<ReadPosition> positions, OffsetSpec spec)
+            throws CommandException {
+        return new LogOffsets(cluster)
+                .available(positions.map(ReadPosition::partition).distinct().toList(), spec).offsets();
+    }
+
+    /** Offsets that were deleted before the group read them count as lag, but have no age. */
+    private ReadPosition complete(ReadPosition stored, UnreadRange unread) {
+        long lag = unread.getWithoutRecords() && unread.getFrom() == stored.offset() ? 0
+                : stored.lag().orElse(Math.max(0, unread.getTo() - stored.offset()));
+        boolean isNothingLeft = lag == 0 || unread.getWithoutRecords() || unread.getFrom() >= unread.getTo();
+        Optional<Long> behindMs = isNothingLeft ? Optional.of(0L)
+                : Optional.of(Math.max(0, clock.wallMs() - unread.getNextRecordMs()))
+                        .filter(_ -> unread.hasNextRecordMs());
+        return new ReadPosition(stored.partition(), stored.offset(), Optional.of(unread.getTo()),
+                Optional.of(lag), behindMs);
+    }
+}

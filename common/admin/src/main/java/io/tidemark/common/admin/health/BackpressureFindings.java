@@ -1,0 +1,107 @@
+package io.tidemark.common.admin.health;
+
+import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.status.HeldBackPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reports each leader that holds writers back. That is a notice, since nothing has failed and nothing is at risk. */
+final class BackpressureFindings {
+    /** A partition as the metadata and its leader describe it. */
+    private record SlowedPartition(ObservedPartition observed, HeldBackPartition status) {
+        boolean isSlowedBy(int broker) {
+            return status.hasSlowFollower() && status.getSlowFollower() == broker;
+        }
+
+        boolean awaitsCatchUp() {
+            return status.hasSlowFollower() && !observed.isr().contains(status.getSlowFollower());
+        }
+    }
+
+    private BackpressureFindings() {}
+
+    /** The findings about the partitions that were read. */
+    static List<HealthFinding> of(ObservedCluster cluster) {
+        List<HealthFinding> findings = new ArrayList<>();
+        for (ObservedNode node : cluster.nodes()) {
+            List<SlowedPartition> slowed = slowedOn(node, cluster);
+            List<SlowedPartition> paced = slowed.stream().filter(SlowedPartition::awaitsCatchUp).toList();
+            if (!paced.isEmpty())
+                findings.add(describeCatchUp(node.id(), paced));
+            else if (!slowed.isEmpty())
+                findings.add(describe(node.id(), slowed));
+        }
+        return findings;
+    }
+
+    private static List<SlowedPartition> slowedOn(ObservedNode node, ObservedCluster cluster) {
+        Map<TopicPartition, HeldBackPartition> reported = new HashMap<>();
+        node.reported().getHeldBackPartitionsList()
+                .forEach(
+                        each -> reported.put(new TopicPartition(each.getTopic(), each.getPartition()), each));
+        List<SlowedPartition> slowed = new ArrayList<>();
+        for (ObservedPartition each : cluster.partitions()) {
+            HeldBackPartition status = reported.get(new TopicPartition(each.topic(), each.partition()));
+            if (status != null)
+                slowed.add(new SlowedPartition(each, status));
+        }
+        return slowed;
+    }
+
+    private static HealthFinding describeCatchUp(int leader, List<SlowedPartition> paced) {
+        PartitionNames names = PartitionNames.of(paced.stream().map(SlowedPartition::observed).toList());
+        int follower = paced.getFirst().status().getSlowFollower();
+        return new HealthFinding("followerCatchingUp", Severity.NOTICE, Subject.broker(follower), null,
+                "Broker %d holds back the writers of %s.".formatted(leader, names.counted("partition")),
+                "Broker " + follower + " would not catch up at their full rate.",
+                "Wait until it is in sync; then the writers speed up again.")
+                .about(List.of(leader, follower)).affecting(names);
+    }
+
+    private static HealthFinding describe(int leader, List<SlowedPartition> slowed) {
+        PartitionNames names = PartitionNames.of(slowed.stream().map(SlowedPartition::observed).toList());
+        String problem = "Broker %d holds back the writers of %s, with %s not yet replicated.".formatted(
+                leader,
+                names.counted("partition"),
+                Wording.bytes(slowed.stream().mapToLong(each -> each.status().getUnreplicatedBytes()).sum()));
+        String writer = heaviestWriter(slowed).map(" The heaviest writer appears to be %s."::formatted)
+                .orElse("");
+        return slowFollower(slowed)
+                .map(slow -> new HealthFinding("slowFollower", Severity.NOTICE, Subject.broker(slow), null,
+                        problem,
+                        "Broker " + slow + " copies more slowly than the other followers." + writer,
+                        "Check the disk, CPU and network of broker " + slow
+                                + ", or move replicas away from it with 'tidemark reassign'.")
+                        .about(List.of(leader, slow)))
+                .orElseGet(() -> new HealthFinding("writersHeldBack", Severity.NOTICE, Subject.broker(leader),
+                        null, problem,
+                        "They send faster than the disks write or the followers copy." + writer,
+                        "This is normal during a bulk load. If other writers wait too long, limit the heavy one with "
+                                + "'tidemark quotas set', or spread the load over more partitions and brokers.")
+                        .about(List.of(leader)))
+                .affecting(names);
+    }
+
+    /** Returns a broker that is behind in most of the partitions that it follows; among many, some are by chance. */
+    private static Optional<Integer> slowFollower(List<SlowedPartition> slowed) {
+        Map<Integer, Integer> votes = new TreeMap<>();
+        for (SlowedPartition each : slowed)
+            each.observed().isr()
+                    .forEach(broker -> votes.merge(broker, each.isSlowedBy(broker) ? 1 : -1, Integer::sum));
+        return votes.entrySet().stream().filter(each -> each.getValue() > 0).max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey);
+    }
+
+    private static Optional<String> heaviestWriter(List<SlowedPartition> slowed) {
+        Map<String, Long> bytes = new TreeMap<>();
+        slowed.forEach(each -> bytes.merge(each.status().getHeaviestWriter(),
+                each.status().getUnreplicatedBytes(), Long::sum));
+        bytes.remove("");
+        return bytes.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    }
+}

@@ -1,0 +1,137 @@
+package io.tidemark.common.admin.health;
+
+import io.tidemark.common.admin.health.ObservedQuorum.Led;
+import io.tidemark.common.admin.health.ObservedQuorum.Member;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.Wording;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Judges brokers that do not serve, with what their absence means for partitions: one finding for all brokers in the
+ * same condition, instead of one for each partition.
+ */
+final class BrokerFindings {
+    private final ObservedCluster cluster;
+    private final BrokerStates brokers;
+
+    BrokerFindings(ObservedCluster cluster, BrokerStates brokers) {
+        this.cluster = cluster;
+        this.brokers = brokers;
+    }
+
+    /** The findings about brokers, in the order of their conditions. */
+    List<HealthFinding> of(List<PartitionHealth> partitions) {
+        Map<BrokerCondition, Map<Integer, BrokerState>> absent = new EnumMap<>(BrokerCondition.class);
+        brokers.all().forEach(each -> add(absent, each));
+        for (PartitionHealth partition : partitions) {
+            if (!partition.outOfSync().isEmpty())
+                partition.partition().replicas().forEach(id -> add(absent, brokers.get(id)));
+        }
+        absent.remove(BrokerCondition.SERVING);
+        return absent.entrySet().stream()
+                .map(each -> finding(each.getKey(), List.copyOf(each.getValue().values()), partitions))
+                .toList();
+    }
+
+    private static void add(Map<BrokerCondition, Map<Integer, BrokerState>> absent, BrokerState broker) {
+        absent.computeIfAbsent(broker.condition(), _ -> new TreeMap<>()).put(broker.id(), broker);
+    }
+
+    private HealthFinding finding(BrokerCondition condition, List<BrokerState> absent,
+            List<PartitionHealth> partitions) {
+        Set<Integer> ids = absent.stream().map(BrokerState::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<PartitionHealth> affected = partitions.stream()
+                .filter(each -> each.condition() != PartitionCondition.IN_SYNC)
+                .filter(each -> each.partition().replicas().stream().anyMatch(ids::contains))
+                .sorted(Comparator.comparing(PartitionHealth::condition)).toList();
+        Severity severity = affected.stream().map(each -> each.condition().severity())
+                .min(Comparator.naturalOrder()).filter(each -> each == Severity.OUTAGE)
+                .orElse(Severity.DEGRADED);
+        Long sinceMs = absent.stream().map(BrokerState::sinceMs).filter(Objects::nonNull)
+                .max(Comparator.naturalOrder()).orElse(null);
+        Subject subject = ids.size() == 1 ? Subject.broker(ids.iterator().next()) : Subject.CLUSTER;
+        List<String> effects = new ArrayList<>();
+        if (!affected.isEmpty())
+            effects.add(effect(affected));
+        if (condition == BrokerCondition.DOWN || condition == BrokerCondition.STOPPED)
+            effects.addAll(lostVotes(ids));
+        return new HealthFinding(code(condition), severity, subject, sinceMs, problem(absent),
+                String.join(" ", effects), remedy(absent)).about(List.copyOf(ids))
+                .affecting(PartitionNames.of(affected.stream().map(PartitionHealth::partition).toList()));
+    }
+
+    private static String code(BrokerCondition condition) {
+        return switch (condition) {
+            case SERVING -> "brokerServing";
+            case NOT_READY -> "brokerNotReady";
+            case SHUTTING_DOWN -> "brokerShuttingDown";
+            case STOPPED -> "brokerStopped";
+            case DOWN -> "brokerDown";
+            case UNREACHABLE -> "brokerUnreachable";
+            case UNREGISTERED -> "brokerUnregistered";
+        };
+    }
+
+    private static String problem(List<BrokerState> absent) {
+        return absent.stream().limit(PartitionNames.MAX_EXAMPLES)
+                .map(BrokerState::problem).collect(Collectors.joining(" "))
+                + (absent.size() > PartitionNames.MAX_EXAMPLES
+                        ? " The same holds for " + (absent.size() - PartitionNames.MAX_EXAMPLES) + " more."
+                        : "");
+    }
+
+    /** Counts the partitions by condition, the worst first. */
+    private static String effect(List<PartitionHealth> affected) {
+        Map<PartitionCondition, Long> counts = affected.stream().collect(Collectors.groupingBy(
+                PartitionHealth::condition, () -> new EnumMap<>(PartitionCondition.class),
+                Collectors.counting()));
+        String names = PartitionNames.of(affected.stream().map(PartitionHealth::partition).toList())
+                .counted("partition");
+        if (counts.size() == 1)
+            return "This leaves " + names + " " + affected.getFirst().condition().words() + ".";
+        String parts = counts.entrySet().stream()
+                .map(each -> ConsoleText.number(each.getValue()) + " " + each.getKey().words())
+                .collect(Collectors.joining(", "));
+        return "This affects " + names + ": " + parts + ".";
+    }
+
+    /** What the loss of these nodes means for the quorum, if they are controllers, too. */
+    private List<String> lostVotes(Collection<Integer> ids) {
+        if (!(cluster.quorum() instanceof Led led))
+            return List.of();
+        List<Integer> votes = led.voters().stream().map(Member::id).filter(ids::contains).toList();
+        if (votes.isEmpty())
+            return List.of();
+        long left = led.voters().stream().filter(Member::isInContact).map(Member::id)
+                .filter(id -> !votes.contains(id) && !cluster.isStalledController(id)).count();
+        return List.of("%s a controller, too: %d of %d are left, and %s.".formatted(
+                votes.size() == 1 ? "It is" : "Each is", left, led.voters().size(),
+                QuorumFindings.mayFail((int) left - led.majority())));
+    }
+
+    private static String remedy(List<BrokerState> absent) {
+        return Stream.of(BrokerState.SilenceCause.values())
+                .map(cause -> absent.stream().filter(each -> each.silence() == cause)
+                        .toList())
+                .filter(alike -> !alike.isEmpty()).map(alike -> alike.getFirst().remedy(named(alike, absent)))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String named(List<BrokerState> some, List<BrokerState> all) {
+        if (some.size() > PartitionNames.MAX_EXAMPLES)
+            return some.size() == all.size() ? "these brokers" : some.size() + " of these brokers";
+        return Wording.named("broker", some.stream().map(BrokerState::id).toList());
+    }
+}

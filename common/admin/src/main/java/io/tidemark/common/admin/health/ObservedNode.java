@@ -1,0 +1,33 @@
+package io.tidemark.common.admin.health;
+
+import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
+import io.tidemark.common.status.NodeStatusResponse;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A broker as the metadata describes it, and what it responded itself.
+ *
+ * @param address its address for clients, {@code host:port}
+ * @param isFenced whether the controllers keep clients away from it
+ * @param result the outcome of the request for its status
+ * @param directories its log directories; empty if they were not read
+ */
+public record ObservedNode(int id, String address, boolean isFenced, NodeStatusResult result,
+        List<ObservedDirectory> directories) {
+    public ObservedNode {
+        directories = List.copyOf(directories);
+    }
+
+    /** Its own status; null if it did not respond or does not know the request. */
+    public @Nullable NodeStatusResponse status() {
+        return result instanceof Answered answered ? answered.status() : null;
+    }
+
+    /** Returns the node's status, or one that reports nothing if the node did not answer. */
+    NodeStatusResponse reported() {
+        return result instanceof Answered answered ? answered.status()
+                : NodeStatusResponse.getDefaultInstance();
+    }
+}

@@ -1,0 +1,124 @@
+package io.tidemark.common.admin.health;
+
+import io.tidemark.common.admin.health.ObservedShareGroup.LetterTopic;
+import io.tidemark.common.admin.health.ObservedShareGroup.SharedPartition;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.ShellWord;
+import io.tidemark.common.admin.text.Wording;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Derives findings about a share group. */
+public final class ShareGroupDiagnosis {
+    private final ObservedShareGroup group;
+    private final Subject subject;
+    private final List<HealthFinding> findings = new ArrayList<>();
+
+    private ShareGroupDiagnosis(ObservedShareGroup group) {
+        this.group = group;
+        subject = new Subject(Subject.Kind.GROUP, group.groupId());
+    }
+
+    /** The findings, the most fundamental first. Whether the partitions have leaders is judged elsewhere. */
+    public static List<HealthFinding> of(ObservedShareGroup group) {
+        ShareGroupDiagnosis diagnosis = new ShareGroupDiagnosis(group);
+        if (group.members() == 0)
+            diagnosis.findings
+                    .add(GroupDiagnosis.noMembers(group.groupId(), group.lag(), group.unknownLag()));
+        else
+            diagnosis.findPartitionsWithoutMember();
+        diagnosis.findHeldRecords();
+        diagnosis.findFailingRecords();
+        if (group.letters() != null)
+            diagnosis.findDeadLetters(group.letters());
+        return List.copyOf(diagnosis.findings);
+    }
+
+    private void add(String code, Severity severity, String problem, String cause, String remedy,
+            PartitionNames names) {
+        findings.add(new HealthFinding(code, severity, subject, null, problem, cause, remedy)
+                .affecting(names));
+    }
+
+    private List<SharedPartition> partitions(Predicate<SharedPartition> condition) {
+        return group.partitions().stream().filter(condition).toList();
+    }
+
+    private static PartitionNames names(List<SharedPartition> partitions) {
+        return PartitionNames.ofNames(partitions.stream().map(SharedPartition::name).toList());
+    }
+
+    private void findPartitionsWithoutMember() {
+        List<SharedPartition> unread = partitions(each -> !each.hasMember() && each.lag() > 0);
+        if (unread.isEmpty())
+            return;
+        PartitionNames names = names(unread);
+        add("partitionsWithoutMember", Severity.NOTICE,
+                "No member of group " + group.groupId() + " reads " + names.counted("partition") + ", though "
+                        + Wording.waiting(unread.stream().mapToLong(SharedPartition::lag).sum()) + ".",
+                "Its members subscribe to other topics.",
+                "Start a consumer that subscribes to the topic, if the records are still needed.",
+                names);
+    }
+
+    /** Records that a member has had for half of the time after which they go to another one. */
+    private void findHeldRecords() {
+        Long lockMs = group.lockMs();
+        if (lockMs == null)
+            return;
+        List<SharedPartition> held = partitions(each -> each.heldMs() > lockMs / 2);
+        if (held.isEmpty())
+            return;
+        PartitionNames names = names(held);
+        long longestMs = held.stream().mapToLong(SharedPartition::heldMs).max().orElse(0);
+        add("recordsHeld", Severity.DEGRADED,
+                "A member has had records of " + names.counted("partition") + " for "
+                        + Wording.duration(longestMs) + " and has not acknowledged them.",
+                "It processes them for long, or hangs. Unless it renews its locks, others get the records after share.record.lock.duration.ms ("
+                        + Wording.duration(lockMs) + ").",
+                "Look at the logs and threads of the members; if the work takes that long, raise share.record.lock.duration.ms of the group.",
+                names);
+    }
+
+    /** Records that are given up if their next delivery, or the present one, fails. */
+    private void findFailingRecords() {
+        Integer most = group.maxDeliveries();
+        if (most == null)
+            return;
+        int many = Math.max(2, most - 1);
+        List<SharedPartition> failing = partitions(each -> each.deliveredOften(many) > 0);
+        if (failing.isEmpty())
+            return;
+        PartitionNames names = names(failing);
+        long records = failing.stream().mapToLong(each -> each.deliveredOften(many)).sum();
+        add("deliveriesNearLimit", Severity.DEGRADED,
+                ConsoleText.count(records, "record") + " of " + names.counted("partition")
+                        + (records == 1 ? " was" : " were") + " delivered " + many + " times or more.",
+                "Members release them, fail, or keep them for too long. After " + most
+                        + " deliveries the group gives a record up"
+                        + (group.letters() == null ? ", and it is lost to the group." : "."),
+                "Look for errors in the logs of the members"
+                        + (group.letters() == null
+                                ? "; with errors.deadletterqueue.topic.name the group keeps what it gives up."
+                                : "."),
+                names);
+    }
+
+    private void findDeadLetters(LetterTopic letters) {
+        if (!letters.obstacle().isEmpty())
+            add("deadLetterTopicUnusable", Severity.DEGRADED,
+                    "Group " + group.groupId() + " drops the records that it gives up.",
+                    "Its dead-letter topic " + letters.name() + " " + letters.obstacle() + ".",
+                    "Create the topic with errors.deadletterqueue.group.enable=true, or set that config.",
+                    PartitionNames.NONE);
+        else if (letters.waiting() > 0)
+            add("deadLetters", Severity.NOTICE,
+                    "Up to " + ConsoleText.count(letters.waiting(), "dead letter") + " in " + letters.name()
+                            + (letters.waiting() == 1 ? " has" : " have") + " not been sent back.",
+                    "Members have rejected the records, or they were delivered too often.",
+                    "Correct the cause; then 'tidemark groups redrive " + ShellWord.of(group.groupId())
+                            + "' shows what it would send back, and does so with --yes.",
+                    PartitionNames.NONE);
+    }
+}

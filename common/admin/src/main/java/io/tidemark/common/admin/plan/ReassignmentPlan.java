@@ -1,0 +1,46 @@
+package io.tidemark.common.admin.plan;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.kafka.common.TopicPartition;
+
+/** Partitions and their new replicas, ordered by topic and number. */
+public record ReassignmentPlan(List<PlannedMove> moves) {
+    public ReassignmentPlan {
+        moves = List.copyOf(moves);
+    }
+
+    public boolean isEmpty() {
+        return moves.isEmpty();
+    }
+
+    public long bytesToCopy() {
+        return moves.stream().mapToLong(PlannedMove::bytesToCopy).sum();
+    }
+
+    /** What changes on each broker of a layout, ordered by id; brokers with no change included. */
+    public Collection<BrokerChange> changes(ReplicaLayout layout) {
+        Map<TopicPartition, PlannedMove> planned = new HashMap<>();
+        moves.forEach(each -> planned.put(each.partition(), each));
+        SortedMap<Integer, BrokerChange> changes = new TreeMap<>();
+        layout.brokerIds().forEach(id -> changes.put(id, new BrokerChange(id, 0, 0, 0, 0, 0, 0, 0)));
+        for (LayoutPartition each : layout.partitions()) {
+            PlannedMove move = planned.get(each.id());
+            List<Integer> after = move == null ? each.replicas() : move.to();
+            for (int broker : each.replicas())
+                changes.computeIfPresent(broker,
+                        (_, change) -> change.with(true, after.contains(broker), each.bytes()));
+            for (int broker : after) {
+                if (!each.replicas().contains(broker))
+                    changes.computeIfPresent(broker, (_, change) -> change.with(false, true, each.bytes()));
+            }
+            changes.computeIfPresent(each.replicas().getFirst(), (_, change) -> change.withLeaders(1, 0));
+            changes.computeIfPresent(after.getFirst(), (_, change) -> change.withLeaders(0, 1));
+        }
+        return changes.values();
+    }
+}

@@ -1,0 +1,54 @@
+package io.tidemark.common.admin.records;
+
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.ResourceSettings;
+import io.tidemark.common.admin.text.ConsoleText;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.DeletedRecords;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+
+/** Deletes the first records of a topic's partitions, for the command and the console. */
+public final class RecordDeleter {
+    private RecordDeleter() {}
+
+    /** Checks the topic's policy, as the cluster does, which refuses without a reason. */
+    public static void checkPolicy(ClusterClient clusterClient, String topic) throws CommandException {
+        if (clusterClient.topic(topic, AclOperation.DELETE).isInternal())
+            throw new CommandException(
+                    "'" + topic + "' is an internal topic, whose records the cluster deletes itself");
+        String policy = ResourceSettings.read(clusterClient, ConfigResource.Type.TOPIC, topic)
+                .get(TopicConfig.CLEANUP_POLICY_CONFIG);
+        if (policy != null && !policy.contains(TopicConfig.CLEANUP_POLICY_DELETE))
+            throw new CommandException(
+                    "'" + topic + "' is compacted, and no record may go before a newer one of "
+                            + "its key; 'tidemark topics alter " + topic
+                            + " --config cleanup.policy=compact,delete' allows it");
+    }
+
+    /** Deletes in all partitions at once; after a failure it says in how many the records are gone. */
+    public static void delete(ClusterClient clusterClient, String topic, List<Deletion> deletions)
+            throws CommandException {
+        Map<TopicPartition, KafkaFuture<DeletedRecords>> results = clusterClient.admin()
+                .deleteRecords(Deletion.request(topic, deletions)).lowWatermarks();
+        int done = 0;
+        CommandException failure = null;
+        for (Map.Entry<TopicPartition, KafkaFuture<DeletedRecords>> each : results.entrySet()) {
+            try {
+                clusterClient.await(each.getValue());
+                done++;
+            } catch (CommandException e) {
+                failure = new CommandException(
+                        "Partition " + each.getKey().partition() + ": " + e.getMessage(), e);
+            }
+        }
+        if (failure != null)
+            throw new CommandException("Deleted the records in %d of %s; %s".formatted(done,
+                    ConsoleText.count(results.size(), "partition"), failure.getMessage()), failure);
+    }
+}

@@ -1,0 +1,15 @@
+/**
+ * Sends the dead letters of a share group (KIP-1191) back to the topics they came from, each once.
+ *
+ * <pre>
+ *   dead-letter topic --RedriveLoop--&gt; DeadLetter --OriginalRecords--&gt; the record as it was
+ *   one transaction: the records, and which letters are handled (RunProgress)
+ * </pre>
+ *
+ * <p>Anybody with the right to write to the dead-letter topic can put letters into it, so what their headers say is
+ * checked, and never completed by a guess.
+ */
+@NullMarked
+package io.tidemark.common.admin.redrive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,68 @@
+package io.tidemark.common.admin.registry;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.common.admin.text.RawJson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and prints the JSON of the REST API as trees, with exact numbers. */
+public final class RestJson {
+
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                    DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+
+    /** A text that is nested more deeply than this allows is not indented, which would multiply its size. */
+    private static final int MAX_INDENTS_PER_CHAR = 3;
+
+    private RestJson() {}
+
+    public static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
+
+    public static JsonNode parse(byte[] json) throws IOException {
+        return MAPPER.readTree(json);
+    }
+
+    /** Returns an object with sorted keys and without null fields, so that equal ones have equal texts; else null. */
+    static @Nullable RawJson sorted(JsonNode json) {
+        try {
+            return json.isObject() ? new RawJson(MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                    .without(JsonNodeFeature.WRITE_NULL_PROPERTIES).writeValueAsString(json)) : null;
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns JSON with a line for each value, and any other text unchanged. */
+    public static String indent(String text) {
+        Separators separators = Separators.createDefaultInstance()
+                .withObjectFieldValueSpacing(Separators.Spacing.AFTER);
+        try {
+            JsonNode tree = MAPPER.readTree(text);
+            return indents(tree, 0) > (long) MAX_INDENTS_PER_CHAR * text.length() ? text : MAPPER
+                    .writer(new DefaultPrettyPrinter(separators).withArrayIndenter(new DefaultIndenter()))
+                    .writeValueAsString(tree);
+        } catch (JsonProcessingException notJson) {
+            return text;
+        }
+    }
+
+    private static long indents(JsonNode node, int depth) {
+        long sum = depth;
+        for (JsonNode each : node)
+            sum += indents(each, depth + 1);
+        return sum;
+    }
+}

@@ -1,0 +1,204 @@
+package io.tidemark.common.admin.text;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes records as JSON objects, one per line, without characters that a terminal would interpret.
+ *
+ * <p>A record's components are the fields, in their order, so renaming or reordering them changes the output. A value
+ * is a string, a path, a number, a boolean, a collection, a stream of longs, a map, {@link RawJson}, another record, or null,
+ * which an empty optional stands for as well.
+ *
+ * <p>A {@link ByteBuffer} is a string if it is valid UTF-8, and otherwise base64 under a key that ends
+ * in {@value #BASE64}.
+ *
+ * <p>Jackson's object mapper is not used, because it would add to the start-up time of every command.
+ */
+public final class JsonLines {
+    /** The suffix of the key of bytes that are not text. */
+    public static final String BASE64 = "Base64";
+
+    /** Leaves a component out if it is null or an empty optional. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface OmitNull {}
+
+    /** Writes the fields of a record or map as fields of the enclosing object; none if it is null. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Inline {}
+
+    /** Sets a key that cannot be the name of a component. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Key {
+        String value();
+    }
+
+    /** Reads the field and not its accessor: the launcher makes reflective calls of methods start fast and run slowly. */
+    private record Component(String key, Field field, boolean omitsNull, boolean isInline) {
+        static Component of(RecordComponent component) {
+            Key key = component.getAnnotation(Key.class);
+            try {
+                Field field = component.getDeclaringRecord().getDeclaredField(component.getName());
+                field.setAccessible(true);
+                return new Component(key == null ? component.getName() : key.value(), field,
+                        component.isAnnotationPresent(OmitNull.class),
+                        component.isAnnotationPresent(Inline.class));
+            } catch (NoSuchFieldException e) {
+                throw new IllegalStateException("Failed to find the field of " + component, e);
+            }
+        }
+
+        @Nullable
+        Object read(Object record) {
+            try {
+                Object value = field.get(record);
+                if (value instanceof OptionalLong number)
+                    return number.isPresent() ? (Long) number.getAsLong() : null;
+                return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("Failed to read " + field, e);
+            }
+        }
+    }
+
+    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
+            .characterEscapes(new UnsafeCharacterEscapes()).build();
+    private static final ClassValue<List<Component>> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected List<Component> computeValue(Class<?> type) {
+            return Arrays.stream(type.getRecordComponents()).map(Component::of).toList();
+        }
+    };
+
+    private final JsonGenerator generator;
+    private final Writer out;
+
+    public JsonLines(Writer out) {
+        this.out = out;
+        try {
+            this.generator = FACTORY.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+                    .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM).setRootValueSeparator(null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes a record on a line of its own, and keeps nothing of it. */
+    public void write(Record line) {
+        line(_ -> writeFields(line));
+    }
+
+    /** Writes the fields of an object. */
+    public interface Fields {
+        void write(JsonGenerator json) throws IOException;
+    }
+
+    /** Writes an object field by field, for a file format. Commands print records with {@link #write}. */
+    public void line(Fields fields) {
+        try {
+            generator.writeStartObject();
+            fields.write(generator);
+            generator.writeEndObject();
+            generator.flush();
+            out.write('\n');
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void writeValue(@Nullable Object value) throws IOException {
+        if (value == null)
+            generator.writeNull();
+        else if (value instanceof String || value instanceof Path)
+            generator.writeString(value.toString());
+        else if (value instanceof Boolean flag)
+            generator.writeBoolean(flag);
+        else if (value instanceof Double decimal)
+            generator.writeNumber(decimal);
+        else if (value instanceof Long || value instanceof Integer || value instanceof Short)
+            generator.writeNumber(((Number) value).longValue());
+        else if (value instanceof RawJson json)
+            generator.writeRawValue(json.escaped());
+        else if (value instanceof Collection<?> elements)
+            writeArray(elements.iterator());
+        else if (value instanceof LongStream numbers)
+            writeArray(numbers.iterator());
+        else
+            writeObject(value);
+    }
+
+    private void writeArray(Iterator<?> elements) throws IOException {
+        generator.writeStartArray();
+        while (elements.hasNext())
+            writeValue(elements.next());
+        generator.writeEndArray();
+    }
+
+    private void writeObject(Object object) throws IOException {
+        generator.writeStartObject();
+        writeFields(object);
+        generator.writeEndObject();
+    }
+
+    private void writeFields(Object object) throws IOException {
+        if (object instanceof Map<?, ?> map) {
+            for (Map.Entry<?, ?> each : map.entrySet()) writeField((String) each.getKey(), each.getValue());
+            return;
+        }
+        if (!(object instanceof Record))
+            throw new IllegalArgumentException("Cannot write " + object.getClass().getName() + " as JSON");
+        for (Component each : COMPONENTS.get(object.getClass())) {
+            Object value = each.read(object);
+            if (each.isInline && value != null)
+                writeFields(value);
+            else if (value != null || !(each.isInline || each.omitsNull))
+                writeField(each.key, value);
+        }
+    }
+
+    private void writeField(String key, @Nullable Object value) throws IOException {
+        if (value instanceof ByteBuffer bytes) {
+            writeBytes(key, bytes);
+        } else {
+            generator.writeFieldName(key);
+            writeValue(value);
+        }
+    }
+
+    private void writeBytes(String key, ByteBuffer bytes) throws IOException {
+        try {
+            generator.writeStringField(key,
+                    StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString());
+        } catch (CharacterCodingException notText) {
+            generator.writeStringField(key + BASE64, StandardCharsets.US_ASCII
+                    .decode(Base64.getEncoder().encode(bytes.duplicate())).toString());
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.tidemark.common.admin.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.admin.health.ObservedShareGroup.LetterTopic;
+import io.tidemark.common.admin.health.ObservedShareGroup.SharedPartition;
+import io.tidemark.common.status.SharePartitionStatus;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ShareGroupDiagnosisTest {
+    private static List<HealthFinding> diagnose(int members, @Nullable LetterTopic letters,
+            SharedPartition... partitions) {
+        return ShareGroupDiagnosis.of(new ObservedShareGroup("billing", "Stable", members,
+                List.of(partitions), 30_000L, 5, letters));
+    }
+
+    /** A partition with 12 records to read. */
+    private static SharedPartition partition(boolean hasMember, SharePartitionStatus.Builder inFlight) {
+        return new SharedPartition("orders", 3, 12L, hasMember, inFlight.build());
+    }
+
+    private static SharePartitionStatus.Builder held(long ms) {
+        return SharePartitionStatus.newBuilder().setAcquired(2).setOldestAcquisitionMs(ms).addDeliveries(2);
+    }
+
+    @Test
+    void aGroupWhoseMembersAcknowledgeSoonIsWell() {
+        assertThat(diagnose(1, null, partition(true, held(15_000)))).isEmpty();
+    }
+
+    @Test
+    void recordsWaitForAMember() {
+        assertThat(diagnose(0, null, partition(false, held(0)))).singleElement()
+                .matches(each -> each.severity() == Severity.DEGRADED)
+                .matches(each -> each.text().contains("has no active members. 12 records wait."));
+        assertThat(diagnose(1, null, partition(false, held(0)))).singleElement()
+                .matches(each -> each.severity() == Severity.NOTICE).matches(each -> each.text()
+                        .startsWith("No member of group billing reads orders-3, though 12 records wait."));
+    }
+
+    @Test
+    void recordsThatAMemberHasHadForLongAreNamed() {
+        assertThat(diagnose(1, null, partition(true, held(20_000)))).singleElement()
+                .matches(each -> each.text().startsWith(
+                        "A member has had records of orders-3 for 20 s and has not acknowledged them."))
+                .matches(each -> each.text().contains("after share.record.lock.duration.ms (30 s)"));
+    }
+
+    @Test
+    void recordsNearTheLimitOfDeliveriesAreCounted() {
+        SharePartitionStatus.Builder failing = SharePartitionStatus.newBuilder()
+                .addAllDeliveries(List.of(7L, 0L, 4L, 1L, 2L));
+        assertThat(diagnose(1, null, partition(true, failing))).singleElement()
+                .matches(each -> each.text()
+                        .startsWith("3 records of orders-3 were delivered 4 times or more."))
+                .matches(each -> each.text().contains("it is lost to the group"));
+        failing.clearDeliveries().addAllDeliveries(List.of(7L, 0L, 4L));
+        assertThat(diagnose(1, null, partition(true, failing))).isEmpty();
+    }
+
+    @Test
+    void deadLettersAreANoticeUnlessTheyAreDropped() {
+        assertThat(diagnose(1, new LetterTopic("dlq.billing", "", 0))).isEmpty();
+        assertThat(diagnose(1, new LetterTopic("dlq.billing", "", 7))).singleElement()
+                .matches(each -> each.severity() == Severity.NOTICE).matches(each -> each.text()
+                        .startsWith("Up to 7 dead letters in dlq.billing have not been sent back."));
+        assertThat(diagnose(1, new LetterTopic("dlq.billing", "does not exist", 0))).singleElement()
+                .matches(each -> each.severity() == Severity.DEGRADED)
+                .matches(each -> each.text().contains("Its dead-letter topic dlq.billing does not exist."));
+    }
+
+    @Test
+    void anUnknownLagIsNotStatedAsNone() {
+        SharedPartition unknown = new SharedPartition("orders", 3, null, true, null);
+
+        assertThat(List.of(diagnose(0, null, unknown).getFirst().text(),
+                HealthyFacts.group(
+                        new ObservedShareGroup("billing", "Stable", 1, List.of(unknown), null, null, null))))
+                .allSatisfy(each -> assertThat(each).contains("lag in 1 partition is unknown")
+                        .doesNotContain("read everything", "done with all"));
+    }
+}

@@ -17,7 +17,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class Converters {
     private Converters() {}
 
-    private interface Parser<T> extends ITypeConverter<T> {
+    public interface Parser<T> extends ITypeConverter<T> {
         T parse(String text) throws CommandException;
 
         @Override
@@ -71,7 +71,8 @@ public final class Converters {
             if (text.equalsIgnoreCase("latest"))
                 return VersionName.LATEST;
             if (!text.matches("[1-9]\\d{0,8}"))
-                throw new TypeConversionException("'" + text + "' is neither a number from 1 on nor 'latest'");
+                throw new TypeConversionException(
+                        "'" + text + "' is neither a number from 1 on nor 'latest'");
             return Integer.valueOf(text);
         }
     }

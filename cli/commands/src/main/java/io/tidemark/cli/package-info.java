@@ -1,7 +1,7 @@
 /**
  * The arguments and the output of the operator's commands for a running cluster; {@code common.admin} does the work
- * that they share with the console. Each command has a package, and {@code cluster}, {@code registry} and {@code show}
- * are shared. The commands that read log directories without a node are in {@code deploy}.
+ * that they share with the console. Each command has a package. This one has what they share of the command line and
+ * the terminal. The commands that read log directories without a node are in {@code deploy}.
  *
  * <p>Commands run in a process of their own, on its main thread. They depend only on {@code common}.
  */

@@ -8,6 +8,7 @@ import io.tidemark.cli.reassign.PlanExecution;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.BalanceInputs;
+import io.tidemark.common.admin.plan.BrokerLatency;
 import io.tidemark.common.admin.plan.LoadSample;
 import io.tidemark.common.admin.plan.ObservedLayout;
 import io.tidemark.common.admin.text.JsonLines;
@@ -16,9 +17,17 @@ import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.balance.CopyRateControl;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.RetriableException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,8 +35,7 @@ import picocli.CommandLine.Option;
 /** Spreads what the brokers hold and do evenly over them. */
 @Command(name = "balance", description = "Balances replicas, bytes, load and leaders across the running brokers, and shows why "
         + "each partition moves. Copying slows down when client latency rises.", footer = {"", "Examples:",
-            "  tidemark balance --dry-run",
-            "  tidemark balance --drain 3 --yes"})
+            "  tidemark balance --dry-run", "  tidemark balance --drain 3 --yes"})
 public final class BalanceCommand extends ConnectingCommand {
     /** The highest rate without {@code --throttle}, in bytes per second and broker. */
     private static final long HIGHEST_RATE = 1_000_000_000;
@@ -99,5 +107,49 @@ public final class BalanceCommand extends ConnectingCommand {
             view.print(out());
         out().flush();
         return "Nothing was moved: this would move " + view.summary() + "; add --yes to confirm";
+    }
+
+    /**
+     * Measures how long the brokers take for a small request. It asks for the end of one log on each broker, which the
+     * thread that also serves that broker's clients looks up.
+     */
+    private static final class EndOffsetProbe implements BrokerLatency {
+        /** The most brokers that are asked. */
+        private static final int MAX_BROKERS = 20;
+
+        private final ClusterClient client;
+        private final Clock clock;
+
+        EndOffsetProbe(ClusterClient client, Clock clock) {
+            this.client = client;
+            this.clock = clock;
+        }
+
+        @Override
+        public OptionalLong measure(Map<TopicPartition, TopicPartitionInfo> partitions)
+                throws CommandException {
+            Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+            onePerLeader(partitions).values().stream().limit(MAX_BROKERS)
+                    .forEach(each -> request.put(each, OffsetSpec.latest()));
+            if (request.isEmpty())
+                return OptionalLong.empty();
+            long started = clock.monotonicNanos();
+            return client.awaitUnless(RetriableException.class, client.admin().listOffsets(request).all())
+                    .isEmpty()
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(clock.monotonicNanos() - started);
+        }
+
+        /** The first partition by name that each broker leads, so that repeated measurements ask for the same. */
+        private static Map<Integer, TopicPartition> onePerLeader(
+                Map<TopicPartition, TopicPartitionInfo> partitions) {
+            Map<Integer, TopicPartition> chosen = new TreeMap<>();
+            partitions.forEach((id, info) -> {
+                if (info.leader() != null && !info.leader().isEmpty())
+                    chosen.merge(info.leader().id(), id,
+                            (a, b) -> a.toString().compareTo(b.toString()) <= 0 ? a : b);
+            });
+            return chosen;
+        }
     }
 }

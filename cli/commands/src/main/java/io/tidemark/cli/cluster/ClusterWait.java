@@ -1,6 +1,6 @@
 package io.tidemark.cli.cluster;
 
-import io.tidemark.cli.show.Progress;
+import io.tidemark.cli.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.PollingPause;
 import io.tidemark.common.admin.cluster.RepeatableRequest;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.completion;
 
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.registry.RegistryOption;
+import io.tidemark.cli.cluster.RegistryOption;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.registry.RegistryClient;

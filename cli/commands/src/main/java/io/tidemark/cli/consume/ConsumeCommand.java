@@ -3,17 +3,21 @@ package io.tidemark.cli.consume;
 import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
+import io.tidemark.cli.Synonym;
+import io.tidemark.cli.Terminal;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
-import io.tidemark.cli.show.Terminal;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.Position.End;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.TaggedPayload;
 import io.tidemark.common.port.SystemClock;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -153,8 +158,7 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
 
     private void checkOptions() {
         if (group != null && partition != null)
-            throw usageError(
-                    "--partition cannot be used with --group, which assigns the partitions");
+            throw usageError("--partition cannot be used with --group, which assigns the partitions");
         if (group != null && !(from instanceof End))
             throw usageError(
                     "With --group, --from must be earliest or latest; use 'tidemark groups reset' to "
@@ -187,5 +191,73 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
         if (group != null)
             requiredConfig.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         return requiredConfig;
+    }
+
+    /** Suggests {@code --decode} before the first value that seems to have a schema. */
+    private static final class DecodingHint implements RecordPrinter {
+
+        private final RecordPrinter printer;
+        private final PrintWriter err;
+        private boolean isShown;
+
+        DecodingHint(RecordPrinter printer, PrintWriter err) {
+            this.printer = printer;
+            this.err = err;
+        }
+
+        @Override
+        public void print(ConsumerRecord<byte[], byte[]> record) throws CommandException {
+            if (!isShown && TaggedPayload.of(record, RecordPart.VALUE).isPresent()) {
+                isShown = true;
+                err.println("These values seem to have a schema; --decode prints them as JSON");
+            }
+            printer.print(record);
+        }
+    }
+
+    /** Options of kcat, rpk and Kafka's console consumer that mean the same as an option of {@link ConsumeCommand}. */
+    static final class ConsumeSynonyms {
+        @Option(names = {"-o",
+            "--offset"}, hidden = true, description = "--from=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String from;
+
+        @Option(names = "--from-beginning", hidden = true, description = "--from=earliest", preprocessor = Synonym.class)
+        boolean fromBeginning;
+
+        @Option(names = {"-n", "-c", "--num",
+            "--max-messages"}, hidden = true, description = "--max=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String max;
+
+        @Option(names = {"-e",
+            "--exit"}, hidden = true, description = "--until-end", preprocessor = Synonym.class)
+        boolean untilEnd;
+
+        @Option(names = "--timeout-ms", hidden = true, description = "--timeout=VALUEms", preprocessor = Synonym.class)
+        @Nullable
+        String timeoutMs;
+
+        @Option(names = {"-p",
+            "--partitions"}, hidden = true, description = "--partition=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String partition;
+
+        @Option(names = "-g", hidden = true, description = "--group=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String group;
+
+        @Option(names = "-J", hidden = true, description = "--json", preprocessor = Synonym.class)
+        boolean json;
+
+        @Option(names = "--isolation-level", hidden = true, description = "--isolation=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String isolation;
+
+        @Option(names = "--read-committed", hidden = true, description = "--isolation=read_committed", preprocessor = Synonym.class)
+        boolean readCommitted;
+
+        @Option(names = "-C", hidden = true, description = "", preprocessor = Synonym.class)
+        boolean consumer;
     }
 }

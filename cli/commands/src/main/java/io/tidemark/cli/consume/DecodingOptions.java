@@ -1,7 +1,7 @@
 package io.tidemark.cli.consume;
 
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.registry.RegistryOption;
+import io.tidemark.cli.cluster.RegistryOption;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.registry.PayloadDecoder;

@@ -2,8 +2,8 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
+import io.tidemark.cli.Progress;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.Position;
@@ -76,7 +76,8 @@ public final class RedriveCommand extends ConnectingCommand {
         RedriveReport report;
         try (ClusterClient clusterClient = options.connect();
                 Progress progress = new Progress(err(), clock)) {
-            report = new RedriveReport(json ? new JsonLines(out()) : null, !isSending(), progress::update, clock);
+            report = new RedriveReport(json ? new JsonLines(out()) : null, !isSending(), progress::update,
+                    clock);
             RedriveRun run = new RedriveRun(clusterClient,
                     new Wanted(group, new LetterFilter(topics, reason, key), max), from, to, isSending(),
                     clock);

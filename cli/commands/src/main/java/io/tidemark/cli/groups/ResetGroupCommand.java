@@ -7,15 +7,21 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.groups.StoredOffsets;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.config.key.NearestName;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -29,8 +35,7 @@ import picocli.CommandLine.Parameters;
 /** Sets the offsets of a group. */
 @Command(name = "reset", description = "Resets the offsets of a group, with one of --to, --shift and --file. The group must "
         + "have no members. A missing group is created, unless its name resembles that of "
-        + "another group.", footer = {"",
-            "Examples:",
+        + "another group.", footer = {"", "Examples:",
             "  tidemark groups reset billing --topic orders --to 2h --dry-run",
             "  tidemark groups reset billing --all-topics --shift -100",
             "  tidemark groups reset billing --file billing.jsonl"})
@@ -64,8 +69,7 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
     public Map<String, String> optionHints() {
         return Map.of("--to-datetime", "use --to TIME", "--to-earliest", "use --to earliest", "--to-latest",
                 "use --to latest", "--to-offset", "use --to OFFSET", "--by-duration", "use --to 2h",
-                "--shift-by",
-                "use --shift", "--from-file", "use --file", "--execute",
+                "--shift-by", "use --shift", "--from-file", "use --file", "--execute",
                 "the command acts without it; --dry-run shows the changes first");
     }
 
@@ -95,7 +99,7 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
     }
 
     private void requireNoSimilarGroup(ClusterClient clusterClient) throws CommandException {
-        Optional<String> similar = NewGroupName.resembles(name, clusterClient
+        Optional<String> similar = resembles(name, clusterClient
                 .await(clusterClient.admin().listGroups().valid()).stream().map(GroupListing::groupId)
                 .toList());
         if (similar.isPresent())
@@ -135,8 +139,7 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
         if (to != null)
             return log.notBeyondEnd(to, partitions);
         if (shift != null)
-            return new OffsetShift(shift).apply(log, partitions, before,
-                    err()::println);
+            return new OffsetShift(shift).apply(log, partitions, before, err()::println);
         Map<TopicPartition, Long> wanted = new HashMap<>(saved);
         wanted.keySet().retainAll(Set.copyOf(partitions));
         return log.notBeyondEnd(wanted);
@@ -153,5 +156,78 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
                         dryRun ? "would go on" : "goes on",
                         topic == null ? "" : " in '" + ConsoleText.sanitize(topic) + "'"));
         changes.print(out());
+    }
+
+    /**
+     * Returns the existing group that a name is probably meant for. Names that differ only in their numbers, such as
+     * {@code billing-1} and {@code billing-2}, are a series and no typos.
+     */
+    static Optional<String> resembles(String name, Collection<String> existing) {
+        Map<String, String> byLowerCase = new HashMap<>();
+        existing.stream().filter(each -> !withoutNumbers(each).equals(withoutNumbers(name)))
+                .forEach(each -> byLowerCase.put(each.toLowerCase(Locale.ROOT), each));
+        return NearestName.of(name.toLowerCase(Locale.ROOT), byLowerCase.keySet()).map(byLowerCase::get);
+    }
+
+    private static String withoutNumbers(String name) {
+        return name.replaceAll("[-_.]?v?\\d+", "");
+    }
+
+    /**
+     * Moves committed offsets by a number of records. Partitions differ in length, so a shift may stop at the ends of some
+     * logs, which is reported. One that fits into none and would skip the whole backlog is refused.
+     *
+     * @param by negative to go back
+     */
+    private record OffsetShift(long by) {
+        private record Move(long from, long wanted, long to) {}
+
+        /**
+         * Returns the new offsets.
+         *
+         * @param notices gets a line for each partition that does not move as requested
+         */
+        Map<TopicPartition, Long> apply(LogOffsets log, List<TopicPartition> partitions,
+                Map<TopicPartition, OffsetAndMetadata> committed, Consumer<String> notices)
+                throws CommandException {
+            Map<TopicPartition, Long> wanted = new HashMap<>();
+            for (TopicPartition each : partitions) {
+                OffsetAndMetadata from = committed.get(each);
+                if (from == null)
+                    throw new CommandException(
+                            "The group has no offset in " + each + " that could be shifted; --to sets one");
+                wanted.put(each, from.offset() + Math.min(by, Long.MAX_VALUE - from.offset()));
+            }
+            Map<TopicPartition, Long> reached = log.nearest(wanted);
+            Map<TopicPartition, Move> moves = new LinkedHashMap<>();
+            partitions.stream()
+                    .sorted(TopicPartitions.BY_NAME)
+                    .forEach(each -> moves.put(each,
+                            new Move(Objects.requireNonNull(committed.get(each)).offset(),
+                                    Objects.requireNonNull(wanted.get(each)),
+                                    Objects.requireNonNull(reached.get(each)))));
+            requireRoom(moves);
+            moves.forEach((partition, move) -> {
+                if (move.to() != move.wanted())
+                    notices.accept("%s moves by %d instead of %d: its log %s at offset %d".formatted(
+                            partition,
+                            move.to() - move.from(), by, move.to() < move.wanted() ? "ends" : "starts",
+                            move.to()));
+            });
+            return reached;
+        }
+
+        private void requireRoom(Map<TopicPartition, Move> moves) throws CommandException {
+            if (moves.values().stream().anyMatch(each -> each.wanted() <= each.to()))
+                return;
+            Map.Entry<TopicPartition, Long> longest = moves.entrySet().stream()
+                    .map(each -> Map.entry(each.getKey(), each.getValue().to() - each.getValue().from()))
+                    .max(Map.Entry.comparingByValue()).orElseThrow();
+            if (longest.getValue() > 0)
+                throw new CommandException(
+                        "A shift by %d goes beyond the end of each partition: the largest lag is %s, in %s; --to latest skips all records"
+                                .formatted(by, ConsoleText.count(longest.getValue(), "record"),
+                                        longest.getKey()));
+        }
     }
 }

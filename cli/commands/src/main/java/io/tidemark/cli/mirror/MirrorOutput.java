@@ -23,7 +23,8 @@ final class MirrorOutput {
     static void printList(List<MirrorReport> mirrors, PrintWriter out) {
         Table table = new Table("MIRROR", "FROM", "STATE", "PARTITIONS", "LAG", "BEHIND", "SEE");
         mirrors.forEach(
-                each -> table.row(each.name(), each.definition().from(), each.state(), each.partitions().size(),
+                each -> table.row(each.name(), each.definition().from(), each.state(),
+                        each.partitions().size(),
                         each.partitions().isEmpty() ? null : number(each.lagRecords()),
                         each.partitions().isEmpty() ? null : seconds(each.lagMs()),
                         each.healthy() ? null : "tidemark mirror status " + each.name()));
@@ -32,14 +33,14 @@ final class MirrorOutput {
     }
 
     static void print(MirrorReport mirror, PrintWriter out) {
-        out.println(ConsoleText.sanitize(mirror.name()) + ": " + mirror.state() + (mirror.partitions().isEmpty() ? ""
-                : ", lag %s, behind %s".formatted(number(mirror.lagRecords()),
-                        seconds(mirror.lagMs()))));
+        out.println(ConsoleText.sanitize(mirror.name()) + ": " + mirror.state()
+                + (mirror.partitions().isEmpty() ? ""
+                        : ", lag %s, behind %s".formatted(number(mirror.lagRecords()),
+                                seconds(mirror.lagMs()))));
         out.println(mirror.definition().text());
         Table table = new Table("TOPIC", "PARTITION", "STATE", "END", "LAG", "BEHIND", "PROBLEM");
         mirror.partitions().forEach(each -> table.row(each.topic(), each.partition(), each.state(),
-                number(each.highWatermark()),
-                number(each.lagRecords()), seconds(each.lagMs()),
+                number(each.highWatermark()), number(each.lagRecords()), seconds(each.lagMs()),
                 each.problem()));
         mirror.promotedTopics().forEach(each -> table.row(each, null, "promoted", null, null, null, null));
         mirror.deletedPromotedTopics()
@@ -59,15 +60,14 @@ final class MirrorOutput {
                 ConsoleText.count(check.groups(), "group"), ConsoleText.count(check.acls(), "ACL"),
                 ConsoleText.count(check.quotas(), "quota")));
         Table table = new Table("TOPIC", "PARTITIONS", "SIZE");
-        check.topics().forEach(
-                each -> table.row(each.topic(), each.partitions(), size(each.bytes())));
+        check.topics().forEach(each -> table.row(each.topic(), each.partitions(), size(each.bytes())));
         table.print(out, "  ");
         out.println("Size of one replica: " + size(check.bytes()));
         out.println("Time to copy: " + check.estimatedSeconds()
                 .map(seconds -> "about %s at %s/s, without new writes".formatted(
-                        Durations.estimate(Duration.ofSeconds(seconds)),
-                        size(check.bytesPerSecond())))
-                .orElse(check.bytes().isPresent() ? "unknown, since too little could be read to measure a rate"
+                        Durations.estimate(Duration.ofSeconds(seconds)), size(check.bytesPerSecond())))
+                .orElse(check.bytes().isPresent()
+                        ? "unknown, since too little could be read to measure a rate"
                         : "unknown"));
         check.findings().forEach(each -> print(each, out));
     }

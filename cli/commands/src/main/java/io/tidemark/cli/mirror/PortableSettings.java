@@ -1,6 +1,6 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.show.PemBlock;
+import io.tidemark.cli.PemBlock;
 import io.tidemark.common.admin.CommandException;
 import java.security.GeneralSecurityException;
 import java.security.Key;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.Converters;
-import io.tidemark.cli.show.Progress;
+import io.tidemark.cli.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.mirror.CopiedPartition;
 import io.tidemark.common.admin.mirror.MirrorClient;

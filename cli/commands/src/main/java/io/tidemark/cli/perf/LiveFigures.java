@@ -1,6 +1,6 @@
 package io.tidemark.cli.perf;
 
-import io.tidemark.cli.show.Progress;
+import io.tidemark.cli.Progress;
 import io.tidemark.common.port.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

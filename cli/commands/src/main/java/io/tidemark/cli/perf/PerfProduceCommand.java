@@ -1,9 +1,9 @@
 package io.tidemark.cli.perf;
 
+import io.tidemark.cli.Progress;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.perf.LoadGenerator.Source;
 import io.tidemark.cli.produce.ProduceCommand.Codec;
-import io.tidemark.cli.show.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.JsonLines.Inline;

@@ -2,7 +2,7 @@ package io.tidemark.cli.produce;
 
 import io.tidemark.cli.Converters;
 import io.tidemark.cli.cluster.ConnectionOptions;
-import io.tidemark.cli.registry.RegistryOption;
+import io.tidemark.cli.cluster.RegistryOption;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.registry.PayloadEncoder;

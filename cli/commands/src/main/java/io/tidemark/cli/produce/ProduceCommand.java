@@ -2,14 +2,16 @@ package io.tidemark.cli.produce;
 
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
+import io.tidemark.cli.Progress;
+import io.tidemark.cli.Synonym;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.produce.RecordSender.Failure;
-import io.tidemark.cli.show.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.records.MalformedLine;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.text.LineTooLong;
 import io.tidemark.common.text.TextEncoding;
@@ -91,8 +93,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
                     limits.producerConfig())) {
                 RecordSender sender = new RecordSender(producer, limits.partitions());
                 try (GracefulShutdown _ = new GracefulShutdown(() -> stop(sender), Duration.ZERO);
-                        DelayWatch _ = DelayWatch.start(clusterClient, topic, sender,
-                                err())) {
+                        DelayWatch _ = DelayWatch.start(clusterClient, topic, sender, err())) {
                     String malformed = sendAll(lines, format, sender);
                     sender.finish();
                     return sender.isStopped() ? 1 : conclude(clusterClient, lines, sender, malformed);
@@ -140,8 +141,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
             throws CommandException {
         try (lines;
                 ReadingProgress progress = new ReadingProgress(lines, sender,
-                        new Progress(err(), SystemClock.INSTANCE),
-                        SystemClock.INSTANCE)) {
+                        new Progress(err(), SystemClock.INSTANCE), SystemClock.INSTANCE)) {
             for (byte[] text = lines.next(); text != null && sender.isAccepting(); text = lines.next()) {
                 ProducerRecord<byte[], byte[]> record = format.record(topic, partition, text);
                 warnUnlessUtf8(lines, text);
@@ -202,5 +202,70 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
 
     private static String acknowledged(RecordSender sender) {
         return ConsoleText.count(sender.acknowledged(), "record") + " acknowledged";
+    }
+
+    /**
+     * Shows how much of the files was read and how many records were acknowledged, if that takes more than a moment. Shows
+     * nothing for stdin, whose size is unknown. Owned by the thread that reads.
+     */
+    private static final class ReadingProgress implements AutoCloseable {
+        private static final Duration MOMENT = Duration.ofSeconds(1);
+
+        /** Lines between two looks at the clock. */
+        private static final int STEP = 1_000;
+
+        private final InputLines lines;
+        private final RecordSender sender;
+        private final Progress progress;
+        private final Clock clock;
+        private final long totalBytes;
+        private final long startNanos;
+
+        ReadingProgress(InputLines lines, RecordSender sender, Progress progress, Clock clock)
+                throws IOException {
+            this.lines = lines;
+            this.sender = sender;
+            this.progress = progress;
+            this.clock = clock;
+            this.totalBytes = lines.totalBytes();
+            this.startNanos = clock.monotonicNanos();
+        }
+
+        /** Called after each line. */
+        void onLine() {
+            if (totalBytes == 0 || lines.lineNumber() % STEP != 0
+                    || clock.monotonicNanos() - startNanos < MOMENT.toNanos())
+                return;
+            progress.update("%d %% read (%s), %s acknowledged".formatted(lines.bytesRead() * 100 / totalBytes,
+                    lines.current(), ConsoleText.count(sender.acknowledged(), "record")));
+        }
+
+        @Override
+        public void close() {
+            progress.close();
+        }
+    }
+
+    /** Options of kcat, rpk and Kafka's console producer that mean the same as an option of {@link ProduceCommand}. */
+    static final class ProduceSynonyms {
+        @Option(names = "-K", hidden = true, description = "--key-separator=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String keySeparator;
+
+        @Option(names = "-H", hidden = true, description = "--header=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String header;
+
+        @Option(names = "-p", hidden = true, description = "--partition=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String partition;
+
+        @Option(names = {"-z",
+            "--compression-codec"}, hidden = true, description = "--compression=VALUE", preprocessor = Synonym.class)
+        @Nullable
+        String compression;
+
+        @Option(names = {"-P", "-l"}, hidden = true, description = "", preprocessor = Synonym.class)
+        boolean producer;
     }
 }

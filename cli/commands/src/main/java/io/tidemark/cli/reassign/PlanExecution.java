@@ -1,7 +1,7 @@
 package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.GracefulShutdown;
-import io.tidemark.cli.show.Progress;
+import io.tidemark.cli.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.TopicPartitions;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.schemas;
 
 import io.tidemark.cli.Converters;
-import io.tidemark.cli.registry.RegistryCommand;
+import io.tidemark.cli.cluster.RegistryCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.registry.LineDiff;
 import io.tidemark.common.admin.registry.RegisteredVersion;

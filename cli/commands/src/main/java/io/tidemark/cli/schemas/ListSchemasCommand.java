@@ -1,6 +1,6 @@
 package io.tidemark.cli.schemas;
 
-import io.tidemark.cli.registry.RegistryCommand;
+import io.tidemark.cli.cluster.RegistryCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.registry.RegisteredVersion;
 import io.tidemark.common.admin.registry.RegistryClient;

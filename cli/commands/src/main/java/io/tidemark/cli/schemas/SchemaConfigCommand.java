@@ -1,7 +1,7 @@
 package io.tidemark.cli.schemas;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.cli.registry.RegistryCommand;
+import io.tidemark.cli.cluster.RegistryCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.registry.RestJson;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.scrub;
 
+import io.tidemark.cli.Progress;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.show.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.PollingPause;
 import io.tidemark.common.admin.cluster.ClusterClient;

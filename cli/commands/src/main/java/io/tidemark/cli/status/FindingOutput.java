@@ -1,6 +1,6 @@
 package io.tidemark.cli.status;
 
-import io.tidemark.cli.show.Colour;
+import io.tidemark.cli.Colour;
 import io.tidemark.common.admin.health.HealthFinding;
 import io.tidemark.common.admin.health.Severity;
 import io.tidemark.common.admin.text.ConsoleText;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.users;
 
-import io.tidemark.cli.show.Terminal;
+import io.tidemark.cli.Terminal;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.UserCredentials;
 import java.io.BufferedReader;

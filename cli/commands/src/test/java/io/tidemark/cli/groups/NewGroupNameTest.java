@@ -12,12 +12,12 @@ class NewGroupNameTest {
     @ParameterizedTest
     @ValueSource(strings = {"biling", "billnig", "BILLING", "billing ", "billing\r", "billings"})
     void aTypoResemblesTheGroup(String name) {
-        assertThat(NewGroupName.resembles(name, EXISTING)).contains("billing");
+        assertThat(ResetGroupCommand.resembles(name, EXISTING)).contains("billing");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"shipping", "billing2", "billing-v2", "billing-redrive", "worker-2"})
     void anotherNameOrTheNextOfASeriesIsNew(String name) {
-        assertThat(NewGroupName.resembles(name, EXISTING)).isEmpty();
+        assertThat(ResetGroupCommand.resembles(name, EXISTING)).isEmpty();
     }
 }

@@ -2,7 +2,7 @@ package io.tidemark.cli.perf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.show.Progress;
+import io.tidemark.cli.Progress;
 import io.tidemark.sim.SimulatedClock;
 import java.io.PrintWriter;
 import java.io.StringWriter;

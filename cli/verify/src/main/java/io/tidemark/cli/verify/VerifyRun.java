@@ -1,7 +1,7 @@
 package io.tidemark.cli.verify;
 
+import io.tidemark.cli.Progress;
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.workload.ClientLoop;
 import io.tidemark.cli.verify.workload.ClientNumbers;

@@ -1,6 +1,6 @@
 package io.tidemark.deploy.security;
 
-import io.tidemark.cli.show.PemBlock;
+import io.tidemark.cli.PemBlock;
 import io.tidemark.common.admin.CommandException;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

@@ -37,8 +37,9 @@ final class ModuleDependencies {
             Map.entry("quota", Set.of("metadata")), //
             Map.entry("tls", Set.of("port", "config", "metrics")), //
             Map.entry("sasl", Set.of("port", "config", "metadata", "access", "plugin")), //
-            Map.entry("admin", Set.of("port", "text", "config", "metadata", "access", "quota", "sasl", "status",
-                    "mirror", "schema", "balance")));
+            Map.entry("admin",
+                    Set.of("port", "text", "config", "metadata", "access", "quota", "sasl", "status",
+                            "mirror", "schema", "balance")));
 
     private ModuleDependencies() {}
 

@@ -37,7 +37,8 @@ public final class OverviewPages {
 
     public record Overview(OwnView own, boolean hasChanged) implements View {}
 
-    public record HealthVerdict(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<HealthFinding> findings, int againInMs) implements View {}
+    public record HealthVerdict(ObservedCluster cluster, ClusterDiagnosis diagnosis,
+            List<HealthFinding> findings, int againInMs) implements View {}
 
     public record NodeList(ObservedCluster cluster, ClusterDiagnosis diagnosis) implements View {}
 

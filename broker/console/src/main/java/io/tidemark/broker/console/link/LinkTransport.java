@@ -77,12 +77,15 @@ record LinkTransport(Node self, KafkaPrincipal user,
 
     /** A constructor or static method that takes a network client. Kafka has no public ones, so this uses reflection. */
     record ClientFactory<T>(Class<?> owner, @Nullable String method, List<Class<?>> parameters) {
-        static final ClientFactory<Admin> ADMIN = new ClientFactory<>(KafkaAdminClient.class, "createInternal",
+        static final ClientFactory<Admin> ADMIN = new ClientFactory<>(KafkaAdminClient.class,
+                "createInternal",
                 List.of(AdminClientConfig.class, AdminMetadataManager.class, KafkaClient.class, Time.class));
-        static final ClientFactory<Producer<byte[], byte[]>> PRODUCER = new ClientFactory<>(KafkaProducer.class, null,
+        static final ClientFactory<Producer<byte[], byte[]>> PRODUCER = new ClientFactory<>(
+                KafkaProducer.class, null,
                 List.of(ProducerConfig.class, Serializer.class, Serializer.class, ProducerMetadata.class,
                         KafkaClient.class, ProducerInterceptors.class, ApiVersions.class, Time.class));
-        static final ClientFactory<Consumer<byte[], byte[]>> CONSUMER = new ClientFactory<>(KafkaConsumer.class, null,
+        static final ClientFactory<Consumer<byte[], byte[]>> CONSUMER = new ClientFactory<>(
+                KafkaConsumer.class, null,
                 List.of(LogContext.class, Time.class, ConsumerConfig.class, Deserializer.class,
                         Deserializer.class, KafkaClient.class, SubscriptionState.class,
                         ConsumerMetadata.class, List.class));
@@ -136,8 +139,8 @@ record LinkTransport(Node self, KafkaPrincipal user,
                 METADATA_AGE_MS, SILENT, new ClusterResourceListeners());
         metadata.bootstrap(bootstrap());
         ApiVersions versions = new ApiVersions();
-        return ClientFactory.PRODUCER.create(config, new ByteArraySerializer(), new ByteArraySerializer(), metadata,
-                network(null, metadata, versions), null, versions, Time.SYSTEM);
+        return ClientFactory.PRODUCER.create(config, new ByteArraySerializer(), new ByteArraySerializer(),
+                metadata, network(null, metadata, versions), null, versions, Time.SYSTEM);
     }
 
     @Override
@@ -149,7 +152,8 @@ record LinkTransport(Node self, KafkaPrincipal user,
         ConsumerMetadata metadata = new ConsumerMetadata(config, subscriptions, SILENT,
                 new ClusterResourceListeners());
         metadata.bootstrap(bootstrap());
-        return ClientFactory.CONSUMER.create(SILENT, Time.SYSTEM, config, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
+        return ClientFactory.CONSUMER.create(SILENT, Time.SYSTEM, config, new ByteArrayDeserializer(),
+                new ByteArrayDeserializer(),
                 network(null, metadata, new ApiVersions()), subscriptions, metadata,
                 List.of(new RangeAssignor()));
     }

@@ -11,7 +11,7 @@ import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ResourceSettings;
-import io.tidemark.common.admin.plan.BalancePreview;
+import io.tidemark.common.admin.plan.BalanceInputs;
 import io.tidemark.common.balance.BalanceMove;
 import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.config.key.BalanceKeys;
@@ -38,7 +38,7 @@ public final class BalancePages {
     private static PageResult preview(Visit visit) throws CommandException {
         ResourceSettings settings = ResourceSettings.read(visit.cluster(), ConfigResource.Type.BROKER,
                 visit.node().idString());
-        BalancePlan plan = BalancePreview.plan(visit.cluster(), visit.clock());
+        BalancePlan plan = BalanceInputs.preview(visit.cluster(), visit.clock());
         return new FullPage(MenuItem.REASSIGNMENTS, "Balance",
                 new BalanceDetails(plan, Paged.of(visit, plan.moves()), settings.isTrue(SWITCH),
                         settings.text(BalanceKeys.REPLICA_IMBALANCE_CHECK_INTERVAL_SECONDS.name()),

@@ -36,10 +36,12 @@ class LinkTransportTest {
     private static void assertExists(ClientFactory<?> factory) {
         Class<?> owner = factory.owner();
         List<Executable> candidates = Stream
-                .<Executable>concat(Stream.of(owner.getDeclaredConstructors()), Stream.of(owner.getDeclaredMethods()))
+                .<Executable>concat(Stream.of(owner.getDeclaredConstructors()),
+                        Stream.of(owner.getDeclaredMethods()))
                 .filter(each -> List.of(each.getParameterTypes()).contains(KafkaClient.class)).toList();
         assertThatCode(factory::find)
-                .as("LinkTransport needs %s; these take a network client in this kafka-clients: %s", factory, candidates)
+                .as("LinkTransport needs %s; these take a network client in this kafka-clients: %s", factory,
+                        candidates)
                 .doesNotThrowAnyException();
     }
 }

@@ -10,6 +10,7 @@ import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -132,5 +133,38 @@ public final class KafkaProducerPerf extends PerfTool {
             else
                 end.fail(problem);
         });
+    }
+
+    /** Divides a producer's records into transactions of one duration. Owned by the thread that sends. */
+    private static final class TimedTransactions {
+        private final Producer<?, ?> producer;
+        private final Clock clock;
+        private final long durationNanos;
+        private long beganNanos;
+
+        /** Begins the first transaction. */
+        TimedTransactions(Producer<?, ?> producer, Clock clock, long durationMs) {
+            this.producer = producer;
+            this.clock = clock;
+            this.durationNanos = TimeUnit.MILLISECONDS.toNanos(durationMs);
+            producer.initTransactions();
+            begin();
+        }
+
+        void beforeSend() {
+            if (clock.monotonicNanos() - beganNanos >= durationNanos) {
+                commit();
+                begin();
+            }
+        }
+
+        void commit() {
+            producer.commitTransaction();
+        }
+
+        private void begin() {
+            producer.beginTransaction();
+            beganNanos = clock.monotonicNanos();
+        }
     }
 }

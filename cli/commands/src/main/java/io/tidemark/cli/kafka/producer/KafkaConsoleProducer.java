@@ -2,13 +2,13 @@ package io.tidemark.cli.kafka.producer;
 
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
+import io.tidemark.cli.Terminal;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.kafka.ToolProperties;
 import io.tidemark.cli.produce.ProduceCommand;
 import io.tidemark.cli.produce.RecordSender;
 import io.tidemark.cli.produce.TopicLimits;
-import io.tidemark.cli.show.Terminal;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.records.MalformedLine;

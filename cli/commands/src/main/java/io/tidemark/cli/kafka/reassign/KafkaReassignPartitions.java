@@ -1,5 +1,8 @@
 package io.tidemark.cli.kafka.reassign;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectionOptions;
@@ -8,6 +11,8 @@ import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.PlanFile;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +86,7 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     public Map<String, String> optionHints() {
         String directories = "a broker chooses the directories of its replicas itself";
         return RemovedOptions
-                .and(Map.of(
-                        "--replica-alter-log-dirs-throttle", directories, "--timeout", directories));
+                .and(Map.of("--replica-alter-log-dirs-throttle", directories, "--timeout", directories));
     }
 
     @Override
@@ -94,9 +98,8 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
             if (action.list)
                 actions.list();
             else if (action.generate)
-                actions.generate(TopicsFile.read(required(topicsFile, "--topics-to-move-json-file")),
-                        brokers(),
-                        ignoresRacks);
+                actions.generate(readTopics(required(topicsFile, "--topics-to-move-json-file")),
+                        brokers(), ignoresRacks);
             else
                 runFile(actions, PlanFile.read(required(planFile, "--reassignment-json-file")));
         }
@@ -123,5 +126,23 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
         if (file == null)
             throw usageError(option + " FILE is missing");
         return file;
+    }
+
+    /** Reads at least one topic from a file such as {@code {"version":1,"topics":[{"topic":"orders"}]}}. */
+    private static Set<String> readTopics(Path file) throws CommandException {
+        Set<String> topics = new TreeSet<>();
+        try (JsonParser json = new JsonFactory().createParser(Files.newInputStream(file))) {
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token == JsonToken.VALUE_STRING && "topic".equals(json.currentName()))
+                    topics.add(json.getText());
+            }
+        } catch (IOException e) {
+            throw new CommandException(
+                    "Failed to read " + file + " as JSON (" + e.getClass().getSimpleName() + ")", e);
+        }
+        if (topics.isEmpty())
+            throw new CommandException(
+                    file + " names no topic; it has the form {\"version\":1,\"topics\":[{\"topic\":\"orders\"}]}");
+        return topics;
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.cli.kafka.reassign;
 import io.tidemark.cli.reassign.Cordons;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.plan.CopyThrottle;
 import io.tidemark.common.admin.plan.LayoutBroker;
 import io.tidemark.common.admin.plan.LayoutPartition;
@@ -11,12 +12,20 @@ import io.tidemark.common.admin.plan.PlanGoal;
 import io.tidemark.common.admin.plan.PlannedMove;
 import io.tidemark.common.admin.plan.Reassignments;
 import io.tidemark.common.admin.plan.ReplicaLayout;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
+import io.tidemark.common.admin.text.JsonLines.Key;
+import io.tidemark.common.admin.text.PartitionJson;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.PartitionReassignment;
@@ -128,8 +137,7 @@ final class ReassignmentActions {
 
     /** The moves to new replicas; one that is under way keeps the old replicas as its beginning. */
     private static List<PlannedMove> moves(ObservedLayout observed,
-            Map<TopicPartition, List<Integer>> targets)
-            throws CommandException {
+            Map<TopicPartition, List<Integer>> targets) throws CommandException {
         List<PlannedMove> moves = new ArrayList<>();
         for (Map.Entry<TopicPartition, List<Integer>> target : targets.entrySet()) {
             LayoutPartition current = observed.layout().partition(target.getKey());
@@ -152,8 +160,7 @@ final class ReassignmentActions {
                         Reassignments.toMove(partition, ongoing, 0)));
         moves.forEach(each -> all.put(each.partition(), each));
         throttle.set(all.values(), bytesPerSecond);
-        out.println(
-                "Run --verify until the reassignment has ended, since it also removes the throttle");
+        out.println("Run --verify until the reassignment has ended, since it also removes the throttle");
         out.println("The inter-broker throttle limit was set to " + bytesPerSecond + " B/s");
     }
 
@@ -186,5 +193,60 @@ final class ReassignmentActions {
 
     private void removeThrottle(Set<TopicPartition> partitions) throws CommandException {
         throttle.remove(partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()));
+    }
+
+    /** The texts of Kafka's tool that scripts parse. */
+    private static final class ReassignmentText {
+        private ReassignmentText() {}
+
+        /** Sorts by topic and partition. */
+        static <V> SortedMap<TopicPartition, V> sorted(Map<TopicPartition, V> partitions) {
+            SortedMap<TopicPartition, V> sorted = new TreeMap<>(TopicPartitions.BY_NAME);
+            sorted.putAll(partitions);
+            return sorted;
+        }
+
+        /** Prints replicas as a file for {@code --reassignment-json-file}, on one line. */
+        static void printJson(PrintWriter out, Map<TopicPartition, List<Integer>> replicas) {
+            record Partition(@Inline PartitionJson partition, List<Integer> replicas,
+                    @Key("log_dirs") List<String> logDirs) {}
+            record Plan(int version, List<Partition> partitions) {}
+            List<Partition> partitions = new ArrayList<>();
+            sorted(replicas)
+                    .forEach((partition, brokers) -> partitions.add(new Partition(PartitionJson.of(partition),
+                            brokers, Collections.nCopies(brokers.size(), "any"))));
+            new JsonLines(out).write(new Plan(1, partitions));
+        }
+
+        /**
+         * Says for {@code --verify} how far a partition is.
+         *
+         * @param current its replicas; null if it does not exist
+         */
+        static String status(TopicPartition partition, boolean isMoving, @Nullable List<Integer> current,
+                List<Integer> target) {
+            if (isMoving)
+                return "Reassignment of partition " + partition + " is still in progress.";
+            if (target.equals(current))
+                return "Reassignment of partition " + partition + " is completed.";
+            return "There is no active reassignment of partition %s, but replica set is %s rather than %s."
+                    .formatted(partition, current == null ? "" : list(current), list(target));
+        }
+
+        /** Describes a reassignment for {@code --list}. */
+        static String ongoing(TopicPartition partition, PartitionReassignment reassignment) {
+            return "%s: replicas: %s.%s%s".formatted(partition, list(reassignment.replicas()),
+                    optional(" adding: ", reassignment.addingReplicas()),
+                    optional(" removing: ", reassignment.removingReplicas()));
+        }
+
+        private static String optional(String label, List<Integer> brokers) {
+            return brokers.isEmpty() ? "" : label + list(brokers) + ".";
+        }
+
+        /** Joins partitions or brokers with commas. */
+        static String list(Collection<?> items) {
+            return items.stream().map(String::valueOf).collect(Collectors.joining(","));
+        }
     }
 }

@@ -10,6 +10,8 @@ import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
@@ -95,5 +97,33 @@ public final class KafkaGetOffsets extends ConnectingCommand {
             case "-6", "earliest-pending-upload" -> OffsetSpec.earliestPendingUpload();
             default -> throw usageError("--time takes " + TIMES);
         };
+    }
+
+    /**
+     * A part of {@code --topic-partitions}, such as {@code orders:0-3}.
+     *
+     * @param end the first partition after the range
+     */
+    private record TopicPartitionRule(TopicFilter topics, long first, long end) {
+        private static final Pattern RULE = Pattern
+                .compile("(?<topics>[^:]*)(?::(?<first>\\d{1,10})?(?<range>-(?<end>\\d{1,10})?)?)?");
+
+        static TopicPartitionRule parse(String text) throws CommandException {
+            Matcher rule = RULE.matcher(text);
+            if (!rule.matches())
+                throw new CommandException(
+                        "'" + text + "' of --topic-partitions is not TOPIC, TOPIC:N or TOPIC:FIRST-END");
+            String topics = rule.group("topics");
+            long first = rule.group("first") == null ? 0 : Long.parseLong(rule.group("first"));
+            long end = rule.group("end") == null ? Long.MAX_VALUE : Long.parseLong(rule.group("end"));
+            boolean isSingle = rule.group("first") != null && rule.group("range") == null;
+            return new TopicPartitionRule(TopicFilter.parse(topics.isEmpty() ? ".*" : topics), first,
+                    isSingle ? first + 1 : end);
+        }
+
+        boolean matches(TopicPartition partition) {
+            return partition.partition() >= first && partition.partition() < end
+                    && topics.test(partition.topic());
+        }
     }
 }

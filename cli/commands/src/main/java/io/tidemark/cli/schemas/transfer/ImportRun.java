@@ -1,8 +1,8 @@
 package io.tidemark.cli.schemas.transfer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.cli.Progress;
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.show.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.registry.RegisteredVersion;
 import io.tidemark.common.admin.registry.RegistryClient;

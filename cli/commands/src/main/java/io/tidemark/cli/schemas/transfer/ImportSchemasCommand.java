@@ -2,10 +2,10 @@ package io.tidemark.cli.schemas.transfer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.cli.GracefulShutdown;
+import io.tidemark.cli.Progress;
 import io.tidemark.cli.StopSignal;
-import io.tidemark.cli.registry.RegistryCommand;
+import io.tidemark.cli.cluster.RegistryCommand;
 import io.tidemark.cli.schemas.transfer.ImportPlan.SettingsChoice;
-import io.tidemark.cli.show.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.registry.SettingsClient;

@@ -37,7 +37,8 @@ public final class QuotaEntities {
     }
 
     /** Returns the quotas of exactly this entity. */
-    public static Map<String, Double> of(ClusterClient cluster, ClientQuotaEntity entity) throws CommandException {
+    public static Map<String, Double> of(ClusterClient cluster, ClientQuotaEntity entity)
+            throws CommandException {
         List<ClientQuotaFilterComponent> parts = new ArrayList<>();
         entity.entries().forEach((type, name) -> parts
                 .add(name == null ? ClientQuotaFilterComponent.ofDefaultEntity(type)

@@ -1,10 +1,14 @@
 package io.tidemark.common.admin.groups;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.BrokerAnswers;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.UnreadRange;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,6 +39,9 @@ import org.apache.kafka.common.TopicPartition;
 public final class ProgressReader {
     private static final int GROUPS_AT_ONCE = 200;
     private static final int TIMEOUT_MS = 5_000;
+    /** What a range takes in a request beside its own size. */
+    private static final int FRAMING_BYTES = 4;
+    private static final int MAX_REQUESTS = 50;
 
     private final ClusterClient cluster;
     private final Clock clock;
@@ -118,7 +125,7 @@ public final class ProgressReader {
                 .setTopic(each.partition().topic()).setPartition(each.partition().partition())
                 .setFrom(Math.max(each.offset(), starts.getOrDefault(each.partition(), 0L)))
                 .setTo(ends.getOrDefault(each.partition(), 0L)).build();
-        Map<UnreadRange, UnreadRange> answers = NextRecords.read(cluster,
+        Map<UnreadRange, UnreadRange> answers = readNextRecords(cluster,
                 stored.stream().map(range).filter(each -> each.getFrom() < each.getTo()).distinct().toList());
         return each -> ends.containsKey(each.partition())
                 ? complete(each, answers.getOrDefault(range.apply(each), range.apply(each))) : each;
@@ -140,5 +147,25 @@ public final class ProgressReader {
                         .filter(_ -> unread.hasNextRecordMs());
         return new ReadPosition(stored.partition(), stored.offset(), Optional.of(unread.getTo()),
                 Optional.of(lag), behindMs);
+    }
+
+    /** Returns the ranges with their next records, by those without. Kafka's brokers do not answer this. */
+    private static Map<UnreadRange, UnreadRange> readNextRecords(ClusterClient cluster,
+            List<UnreadRange> ranges) throws CommandException {
+        int largest = ranges.stream().mapToInt(UnreadRange::getSerializedSize).max().orElse(0)
+                + FRAMING_BYTES;
+        Map<UnreadRange, UnreadRange> results = new HashMap<>();
+        for (List<UnreadRange> part : ranges.stream()
+                .gather(Gatherers.windowFixed(NodeStatusApi.MAX_STATUS_REQUEST_BYTES / largest))
+                .limit(MAX_REQUESTS).toList()) {
+            NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
+            request.getGroupsBuilder().getUnreadBuilder().addAllRanges(part);
+            BrokerAnswers answers = BrokerAnswers.ask(cluster, request, NodeStatusResponse::hasGroups);
+            answers.byBroker().values().forEach(status -> status.getGroups().getUnreadList()
+                    .forEach(each -> results.put(each.toBuilder().clearResult().build(), each)));
+            if (!answers.missing().isEmpty())
+                break;
+        }
+        return results;
     }
 }

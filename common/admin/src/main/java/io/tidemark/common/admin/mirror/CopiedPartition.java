@@ -13,7 +13,8 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param progress empty if no leader has reported it
  */
-public record CopiedPartition(TopicPartition id, MirroredTopicChanged topic, Optional<CopyProgress> progress) {
+public record CopiedPartition(TopicPartition id, MirroredTopicChanged topic,
+        Optional<CopyProgress> progress) {
     public String state() {
         return progress.map(each -> each.getState().name().toLowerCase(Locale.ROOT)).orElse("unknown");
     }

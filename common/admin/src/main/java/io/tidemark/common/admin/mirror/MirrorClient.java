@@ -79,7 +79,7 @@ public record MirrorClient(MirrorTransport transport) {
                 MirrorChange.newBuilder().setCreate(MirrorCreation.newBuilder().setDefinition(definition)));
     }
 
-    /** @param replaces whether the mirror is running already */
+    /** Creates the mirror of the reverse direction; {@code replaces} says whether it is running already. */
     public void reverse(MirrorChanged definition, List<MirroredTopicChanged> topics, boolean replaces)
             throws CommandException {
         change(definition.getName(), MirrorChange.newBuilder().setCreate(

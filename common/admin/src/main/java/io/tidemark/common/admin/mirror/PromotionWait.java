@@ -60,7 +60,8 @@ public final class PromotionWait {
      *
      * @param isDryRun whether a copy that remains unverified is a lasting obstacle
      */
-    public List<PromotionObstacle> survey(boolean isDryRun, Consumer<String> waitingFor) throws CommandException {
+    public List<PromotionObstacle> survey(boolean isDryRun, Consumer<String> waitingFor)
+            throws CommandException {
         long catchUpEndMs = transport.monotonicMs() + (isDryRun ? CATCH_UP_MS : 0);
         List<PromotionObstacle> found = synchronize();
         for (boolean isFirst = true; transport.monotonicMs() < deadlineMs; isFirst = false) {

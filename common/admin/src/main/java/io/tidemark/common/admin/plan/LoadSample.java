@@ -24,7 +24,8 @@ public record LoadSample(Map<Integer, BrokerStorage> storage, Map<TopicPartition
     private static final long PAUSE_MS = 200;
 
     /** Measures latencies, and how much replicas grow from the storage of a layout to the one afterwards. */
-    public static LoadSample take(ClusterClient client, Clock clock, BrokerLatency probe, ObservedLayout observed)
+    public static LoadSample take(ClusterClient client, Clock clock, BrokerLatency probe,
+            ObservedLayout observed)
             throws CommandException {
         Map<TopicPartition, TopicPartitionInfo> partitions = TopicPartitions.byId(observed.topics());
         Latencies latencies = new Latencies();

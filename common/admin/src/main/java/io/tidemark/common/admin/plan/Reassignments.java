@@ -75,7 +75,8 @@ public final class Reassignments {
     }
 
     /** The reassignments of some partitions. */
-    public Map<TopicPartition, PartitionReassignment> of(Set<TopicPartition> partitions) throws CommandException {
+    public Map<TopicPartition, PartitionReassignment> of(Set<TopicPartition> partitions)
+            throws CommandException {
         return client.await(client.admin().listPartitionReassignments(partitions).reassignments());
     }
 
@@ -85,7 +86,8 @@ public final class Reassignments {
     }
 
     /** Describes the partitions of moves; omits those that were deleted. */
-    public Map<TopicPartition, TopicPartitionInfo> describe(Collection<PlannedMove> moves) throws CommandException {
+    public Map<TopicPartition, TopicPartitionInfo> describe(Collection<PlannedMove> moves)
+            throws CommandException {
         Set<String> topics = new TreeSet<>();
         moves.forEach(each -> topics.add(each.partition().topic()));
         return TopicPartitions.byId(client.existingTopics(topics, null).values());

@@ -61,7 +61,8 @@ public final class RedriveRun {
     private final Clock clock;
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
 
-    public RedriveRun(ClusterClient clusterClient, Wanted wanted, @Nullable Position from, @Nullable Position to,
+    public RedriveRun(ClusterClient clusterClient, Wanted wanted, @Nullable Position from,
+            @Nullable Position to,
             boolean isSending, Clock clock) {
         this.clusterClient = clusterClient;
         this.wanted = wanted;

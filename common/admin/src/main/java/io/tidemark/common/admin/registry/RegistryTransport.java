@@ -45,7 +45,8 @@ public final class RegistryTransport implements RegistryExchange {
     private final String fileOption;
 
     /** Creates the transport. Its errors name the options that the addresses and the properties come from. */
-    public RegistryTransport(List<RegistryAddress> addresses, RegistryProperties properties, String addressOption,
+    public RegistryTransport(List<RegistryAddress> addresses, RegistryProperties properties,
+            String addressOption,
             String fileOption) {
         this.addresses = new ArrayList<>(addresses);
         this.addressOption = addressOption;

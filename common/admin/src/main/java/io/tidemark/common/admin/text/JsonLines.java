@@ -3,6 +3,9 @@ package io.tidemark.common.admin.text;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.io.SerializedString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -199,6 +203,34 @@ public final class JsonLines {
         } catch (CharacterCodingException notText) {
             generator.writeStringField(key + BASE64, StandardCharsets.US_ASCII
                     .decode(Base64.getEncoder().encode(bytes.duplicate())).toString());
+        }
+    }
+
+    /**
+     * Escapes in JSON the characters for which {@link ConsoleText#isUnsafe} holds. JSON itself requires that only for the
+     * first 32, and a parser restores them all.
+     */
+    private static final class UnsafeCharacterEscapes extends CharacterEscapes {
+        private static final long serialVersionUID = 1L;
+        private static final int DELETE = 0x7f;
+
+        private final int[] ascii = standardAsciiEscapesForJSON();
+
+        UnsafeCharacterEscapes() {
+            ascii[DELETE] = ESCAPE_STANDARD;
+        }
+
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            return ascii.clone();
+        }
+
+        /** Called for each character that is not ASCII. */
+        @Override
+        public @Nullable SerializableString getEscapeSequence(int character) {
+            return ConsoleText.isUnsafe(character)
+                    ? new SerializedString("\\u" + HexFormat.of().toHexDigits((char) character))
+                    : null;
         }
     }
 }

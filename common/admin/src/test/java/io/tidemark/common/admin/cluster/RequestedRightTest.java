@@ -58,9 +58,10 @@ class RequestedRightTest {
 
     @Test
     void theClientsSettingsTellItsPrincipal() {
-        assertThat(ClientPrincipal.of(Map.of())).isEqualTo("User:ANONYMOUS");
-        assertThat(ClientPrincipal.of(Map.of("security.protocol", "SSL"))).isEqualTo("This client");
-        assertThat(ClientPrincipal.of(Map.of("security.protocol", "SASL_SSL", "sasl.jaas.config",
+        assertThat(new SocketTransport().principal(Map.of())).isEqualTo("User:ANONYMOUS");
+        assertThat(new SocketTransport().principal(Map.of("security.protocol", "SSL")))
+                .isEqualTo("This client");
+        assertThat(new SocketTransport().principal(Map.of("security.protocol", "SASL_SSL", "sasl.jaas.config",
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"ann\" password=\"x\";")))
                 .isEqualTo(ANN);
     }

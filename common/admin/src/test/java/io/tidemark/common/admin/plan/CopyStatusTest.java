@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CopyStatusTest {
     @Test
     void rateAndTimeLeftComeFromTheLastHalfMinute() {
-        TransferRate rate = new TransferRate();
+        CopyMonitor.TransferRate rate = new CopyMonitor.TransferRate();
         assertThat(rate.timeFor(1)).isEmpty();
         for (int second = 0; second <= 100; second++)
             rate.add(TimeUnit.SECONDS.toNanos(second), second < 50 ? 0 : (second - 50) * 1_000L);
@@ -24,7 +24,7 @@ class CopyStatusTest {
 
     @Test
     void whatAMoveWaitsForIsNamedWithTheRemedy() {
-        CopyStatus status = new CopyStatus(1, 0, 10, 0, new TransferRate().timeFor(10), Set.of(4),
+        CopyStatus status = new CopyStatus(1, 0, 10, 0, new CopyMonitor.TransferRate().timeFor(10), Set.of(4),
                 List.of("a-1"));
         assertThat(status.text())
                 .isEqualTo("1 partition to go, 0 B of 10 B copied; waiting for broker 4, which is not "

@@ -6,11 +6,13 @@ import io.tidemark.common.admin.groups.KnownGroup;
 import io.tidemark.common.admin.groups.KnownGroup.Consumers;
 import io.tidemark.common.admin.groups.KnownGroup.Share;
 import io.tidemark.common.admin.groups.KnownGroup.Streams;
+import io.tidemark.common.admin.groups.StreamsTopics;
 import io.tidemark.common.admin.health.ApplicationDiagnosis;
 import io.tidemark.common.admin.health.ClusterDiagnosis;
 import io.tidemark.common.admin.health.GroupDiagnosis;
 import io.tidemark.common.admin.health.HealthFinding;
 import io.tidemark.common.admin.health.HealthyFacts;
+import io.tidemark.common.admin.health.ObservedApplication;
 import io.tidemark.common.admin.health.ObservedCluster;
 import io.tidemark.common.admin.health.ObservedGroup;
 import io.tidemark.common.admin.health.ObservedPartition;
@@ -21,9 +23,13 @@ import io.tidemark.common.port.SystemClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
+import org.apache.kafka.clients.admin.StreamsGroupMemberDescription;
+import org.apache.kafka.common.GroupState;
 
 /** Reads what an explanation needs, and selects the findings about its subject. */
 public final class Explainer {
@@ -75,8 +81,7 @@ public final class Explainer {
 
     private static void requireTopic(String name, ObservedCluster cluster) throws CommandException {
         if (cluster.partitions().isEmpty())
-            throw new CommandException(
-                    "There is no topic '" + name + "'; 'tidemark topics list' lists them");
+            throw new CommandException("There is no topic '" + name + "'; 'tidemark topics list' lists them");
     }
 
     private Explanation partition(String name) throws CommandException {
@@ -116,7 +121,7 @@ public final class Explainer {
     /** Reads the application again, since a rebalance may be over by now. */
     private List<HealthFinding> application(String name) throws CommandException {
         return KnownGroup.read(clusterClient, name) instanceof Streams(var group)
-                ? ApplicationDiagnosis.of(ApplicationReader.read(clusterClient, group))
+                ? ApplicationDiagnosis.of(readApplication(clusterClient, group))
                 : List.of();
     }
 
@@ -132,5 +137,22 @@ public final class Explainer {
     private List<HealthFinding> outages(Set<String> topics) throws CommandException {
         return topics.isEmpty() ? List.of()
                 : ClusterDiagnosis.of(new ClusterReader(clusterClient).read(topics)).outages();
+    }
+
+    /** Reads the topics and tasks of a streams group. */
+    private static ObservedApplication readApplication(ClusterClient clusterClient,
+            StreamsGroupDescription group) throws CommandException {
+        StreamsTopics topics = StreamsTopics.read(clusterClient, group, ClusterReader.RESPONSE_TIMEOUT_MS);
+        Set<String> sources = new TreeSet<>(topics.missing());
+        Set<String> internal = new TreeSet<>(topics.missing());
+        Set<String> read = new TreeSet<>();
+        group.subtopologies().forEach(each -> read.addAll(each.sourceTopics()));
+        sources.retainAll(read);
+        internal.removeAll(read);
+        return new ObservedApplication(group.groupId(), !group.members().isEmpty(),
+                group.groupState() != GroupState.NOT_READY, sources, internal,
+                topics.tasksWithoutMember(group),
+                group.members().stream().filter(each -> each.topologyEpoch() != group.topologyEpoch())
+                        .map(StreamsGroupMemberDescription::memberId).toList());
     }
 }

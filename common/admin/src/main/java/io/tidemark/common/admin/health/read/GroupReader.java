@@ -83,7 +83,8 @@ public final class GroupReader {
     }
 
     /** Reads the group again and again, until all its members have made progress or the time is over. */
-    private Watched watch(String groupId, Sample first, Map<TopicPartition, Long> ends, Consumer<String> progress)
+    private Watched watch(String groupId, Sample first, Map<TopicPartition, Long> ends,
+            Consumer<String> progress)
             throws CommandException {
         long startNanos = clock.monotonicNanos();
         long longestMs = first.group().type() == GroupType.STREAMS ? WATCH_STREAMS_MS : WATCH_MS;

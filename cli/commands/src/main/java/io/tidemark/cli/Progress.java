@@ -1,4 +1,4 @@
-package io.tidemark.cli.show;
+package io.tidemark.cli;
 
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.Clock;

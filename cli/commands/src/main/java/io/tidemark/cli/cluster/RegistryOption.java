@@ -1,6 +1,5 @@
-package io.tidemark.cli.registry;
+package io.tidemark.cli.cluster;
 
-import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.registry.RegistryProperties;

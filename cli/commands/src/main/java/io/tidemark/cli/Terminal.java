@@ -1,4 +1,4 @@
-package io.tidemark.cli.show;
+package io.tidemark.cli;
 
 /**
  * Whether stdin, stdout and stderr are terminals, as the launcher has determined: asking the JVM for its console would load

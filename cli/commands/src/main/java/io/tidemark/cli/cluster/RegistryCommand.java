@@ -1,7 +1,6 @@
-package io.tidemark.cli.registry;
+package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.text.ConsoleText;

@@ -1,13 +1,13 @@
-package io.tidemark.cli.search;
+package io.tidemark.cli.records;
 
 import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
+import io.tidemark.cli.Progress;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.consume.DecodingOptions;
 import io.tidemark.cli.consume.DecodingPrinters;
 import io.tidemark.cli.consume.RecordPrinter;
-import io.tidemark.cli.show.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.Position;

@@ -1,4 +1,4 @@
-package io.tidemark.cli.show;
+package io.tidemark.cli;
 
 /**
  * Colours for words on stdout that say how something is. Text stays plain where stdout is not a terminal, and where

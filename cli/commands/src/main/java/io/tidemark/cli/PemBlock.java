@@ -1,4 +1,4 @@
-package io.tidemark.cli.show;
+package io.tidemark.cli;
 
 import java.util.Base64;
 

@@ -202,7 +202,7 @@ public final class PlanExecution {
     private boolean watch(ReassignmentPlan plan, List<PlannedMove> underWay) throws CommandException {
         PlanProgress progress = new PlanProgress(plan.moves(), underWay, options.atOnce(),
                 pace == null ? options.atOnce() : options.largeAtOnce());
-        List<PlannedMove> moves = progress.unfinished();
+        List<PlannedMove> moves = progress.moves().unfinished();
         Set<String> all = topics(moves);
         try (GracefulShutdown _ = new GracefulShutdown(stop::countDown, STOP_TIMEOUT)) {
             try (Progress shown = new Progress(err, clock)) {
@@ -210,7 +210,7 @@ public final class PlanExecution {
             } catch (CommandException e) {
                 throw new CommandException(e.getMessage() + "; " + remainder(progress), e);
             }
-            if (!progress.isEnded()) {
+            if (!progress.moves().isEnded()) {
                 err.println("Interrupted: " + remainder(progress));
                 err.flush();
                 return false;
@@ -238,17 +238,18 @@ public final class PlanExecution {
     /** What goes on in the cluster after the command has ended early. */
     private String remainder(PlanProgress progress) {
         String copied = "still being copied: %s ('tidemark reassign watch%s' shows how far)"
-                .formatted(ConsoleText.count(progress.active().size(), "partition"), throttleOption());
-        return progress.waitingCount() == 0 ? copied
+                .formatted(ConsoleText.count(progress.moves().active().size(), "partition"),
+                        throttleOption());
+        return progress.moves().waitingCount() == 0 ? copied
                 : "%s; not started: %s (run the command again for them)".formatted(copied,
-                        ConsoleText.count(progress.waitingCount(), "partition"));
+                        ConsoleText.count(progress.moves().waitingCount(), "partition"));
     }
 
     /** Starts and observes moves until all have ended or the command is to stop. */
     private void follow(PlanProgress progress, Progress shown) throws CommandException {
         CopyMonitor monitor = new CopyMonitor(client, clock);
         long answeredNanos = clock.monotonicNanos();
-        while (!progress.isEnded() && stop.getCount() > 0) {
+        while (!progress.moves().isEnded() && stop.getCount() > 0) {
             try {
                 observe(progress, monitor, shown);
                 answeredNanos = clock.monotonicNanos();
@@ -258,24 +259,24 @@ public final class PlanExecution {
                     throw e;
                 shown.update("The cluster does not respond, retrying: " + e.getMessage());
             }
-            if (!progress.isEnded())
+            if (!progress.moves().isEnded())
                 pause(stop);
         }
     }
 
     private void observe(PlanProgress progress, CopyMonitor monitor, Progress shown) throws CommandException {
-        unconfirmed.addAll(progress.start());
+        unconfirmed.addAll(progress.moves().start(_ -> true));
         reassignments.start(unconfirmed);
         hasStarted = true;
         unconfirmed.clear();
-        Collection<PlannedMove> active = progress.active();
+        Collection<PlannedMove> active = progress.moves().active();
         Set<TopicPartition> reassigning = reassignments
                 .of(active.stream().map(PlannedMove::partition).collect(Collectors.toSet())).keySet();
         Map<TopicPartition, TopicPartitionInfo> partitions = reassignments.describe(active);
         progress.observe(reassigning, partitions);
-        if (progress.isEnded())
+        if (progress.moves().isEnded())
             return;
-        CopyStatus status = monitor.status(progress.unfinished(), partitions);
+        CopyStatus status = monitor.status(progress.moves().unfinished(), partitions);
         shown.update(status.text() + (status.obstacle().isEmpty() ? limit() : ""));
         follow(partitions, status);
         requireLeader(active, partitions, status);

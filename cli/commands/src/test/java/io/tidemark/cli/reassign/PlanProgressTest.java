@@ -3,6 +3,7 @@ package io.tidemark.cli.reassign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.admin.plan.PlannedMove;
+import io.tidemark.common.balance.MoveExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,13 +36,15 @@ class PlanProgressTest {
             moves.add(move(i, List.of(1, 2), List.of(1, 3)));
         moves.add(move(5, List.of(1, 2), List.of(2, 1)));
         PlanProgress progress = new PlanProgress(moves, List.of(), 2, 2);
-        assertThat(progress.start()).containsExactly(moves.get(5), moves.get(0), moves.get(1));
-        assertThat(progress.start()).isEmpty();
+        assertThat(progress.moves().start(_ -> true)).containsExactly(moves.get(5), moves.get(0),
+                moves.get(1));
+        assertThat(progress.moves().start(_ -> true)).isEmpty();
         progress.observe(Set.of(), described(0, List.of(1, 3), List.of(1, 3)));
-        assertThat(progress.start()).as("the others were deleted").containsExactly(moves.get(2),
+        assertThat(progress.moves().start(_ -> true)).as("the others were deleted").containsExactly(
+                moves.get(2),
                 moves.get(3));
-        assertThat(progress.waitingCount()).isEqualTo(1);
-        assertThat(progress.unfinished()).containsExactly(moves.get(2), moves.get(3), moves.get(4));
+        assertThat(progress.moves().waitingCount()).isEqualTo(1);
+        assertThat(progress.moves().unfinished()).containsExactly(moves.get(2), moves.get(3), moves.get(4));
     }
 
     @Test
@@ -49,11 +52,12 @@ class PlanProgressTest {
         List<PlannedMove> moves = new ArrayList<>();
         for (int i = 0; i < 6; i++)
             moves.add(new PlannedMove(new TopicPartition("t", i), List.of(1), List.of(2),
-                    i % 2 == 0 ? 100 : PlanProgress.LARGE_BYTES));
+                    i % 2 == 0 ? 100 : MoveExecutor.LARGE_BYTES));
         PlanProgress progress = new PlanProgress(moves, List.of(), 5, 1);
-        assertThat(progress.start()).containsExactly(moves.get(0), moves.get(1), moves.get(2));
+        assertThat(progress.moves().start(_ -> true)).containsExactly(moves.get(0), moves.get(1),
+                moves.get(2));
         progress.observe(Set.of(), described(0, List.of(2), List.of(2)));
-        assertThat(progress.start()).containsExactly(moves.get(3), moves.get(4));
+        assertThat(progress.moves().start(_ -> true)).containsExactly(moves.get(3), moves.get(4));
     }
 
     @Test
@@ -61,9 +65,9 @@ class PlanProgressTest {
         PlanProgress progress = new PlanProgress(List.of(), List.of(move(0, List.of(1), List.of(1, 2))), 1,
                 1);
         progress.observe(Set.of(new TopicPartition("t", 0)), described(0, List.of(1, 2), List.of(1)));
-        assertThat(progress.isEnded()).isFalse();
+        assertThat(progress.moves().isEnded()).isFalse();
         progress.observe(Set.of(), described(0, List.of(1, 2), List.of(1, 2)));
-        assertThat(progress.isEnded()).isTrue();
+        assertThat(progress.moves().isEnded()).isTrue();
         assertThat(progress.cancelled()).isEmpty();
     }
 
@@ -71,12 +75,12 @@ class PlanProgressTest {
     void aMoveThatSomebodyCancelledIsNotWaitedForAndNotCalledDone() {
         PlannedMove move = move(0, List.of(1, 2), List.of(1, 3));
         PlanProgress progress = new PlanProgress(List.of(move), List.of(), 1, 1);
-        progress.start();
+        progress.moves().start(_ -> true);
         for (int i = 1; i < PlanProgress.ABSENCES; i++)
             progress.observe(Set.of(), described(0, List.of(1, 2), List.of(1, 2)));
-        assertThat(progress.isEnded()).as("a broker may answer from old metadata").isFalse();
+        assertThat(progress.moves().isEnded()).as("a broker may answer from old metadata").isFalse();
         progress.observe(Set.of(), described(0, List.of(1, 2), List.of(1, 2)));
-        assertThat(progress.isEnded()).isTrue();
+        assertThat(progress.moves().isEnded()).isTrue();
         assertThat(progress.cancelled()).containsExactly(move);
     }
 }

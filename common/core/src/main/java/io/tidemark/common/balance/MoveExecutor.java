@@ -20,7 +20,7 @@ public final class MoveExecutor<M extends ReplicaMove> {
     static final int MAX_WITHOUT_COPY = 1_000;
 
     /** A partition of so many bytes is a large one: about what a follower fetches of it at once. */
-    static final long LARGE_BYTES = 1L << 20;
+    public static final long LARGE_BYTES = 1L << 20;
 
     /** What has become of a move that was started. */
     public enum State {
@@ -92,7 +92,8 @@ public final class MoveExecutor<M extends ReplicaMove> {
                 case UNDER_WAY -> active.add(move);
                 case DONE -> ended.done().add(move);
                 case REPLACED -> ended.replaced().add(move);
-                case ABANDONED -> {}
+                case ABANDONED -> {
+                }
             }
         }
         return ended;

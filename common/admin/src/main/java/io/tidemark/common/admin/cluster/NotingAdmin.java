@@ -1,11 +1,13 @@
 package io.tidemark.common.admin.cluster;
 
+import io.tidemark.common.access.ApiOperations;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AddRaftVoterOptions;
 import org.apache.kafka.clients.admin.AddRaftVoterResult;
@@ -91,8 +93,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +106,10 @@ final class NotingAdmin extends ForwardingAdmin {
     NotingAdmin(Map<String, Object> settings, RequestedRight requested) {
         super(settings);
         this.requested = requested;
+    }
+
+    private void note(ApiKeys key, Supplier<? extends Collection<String>> resources) {
+        requested.note(ApiOperations.of(key), resources);
     }
 
     private static <T> Set<String> names(Collection<T> all, Function<T, String> name) {
@@ -120,101 +126,101 @@ final class NotingAdmin extends ForwardingAdmin {
 
     @Override
     public CreateTopicsResult createTopics(Collection<NewTopic> topics, CreateTopicsOptions options) {
-        requested.note(AclOperation.CREATE, () -> names(topics, NewTopic::name));
+        note(ApiKeys.CREATE_TOPICS, () -> names(topics, NewTopic::name));
         return super.createTopics(topics, options);
     }
 
     @Override
     public DeleteTopicsResult deleteTopics(TopicCollection topics, DeleteTopicsOptions options) {
-        requested.note(AclOperation.DELETE, () -> names(topics));
+        note(ApiKeys.DELETE_TOPICS, () -> names(topics));
         return super.deleteTopics(topics, options);
     }
 
     @Override
     public DescribeTopicsResult describeTopics(TopicCollection topics, DescribeTopicsOptions options) {
-        requested.note(AclOperation.DESCRIBE, () -> names(topics));
+        note(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, () -> names(topics));
         return super.describeTopics(topics, options);
     }
 
     @Override
     public CreatePartitionsResult createPartitions(Map<String, NewPartitions> topics,
             CreatePartitionsOptions options) {
-        requested.note(AclOperation.ALTER, topics::keySet);
+        note(ApiKeys.CREATE_PARTITIONS, topics::keySet);
         return super.createPartitions(topics, options);
     }
 
     @Override
     public DeleteRecordsResult deleteRecords(Map<TopicPartition, RecordsToDelete> partitions,
             DeleteRecordsOptions options) {
-        requested.note(AclOperation.DELETE, () -> topics(partitions));
+        note(ApiKeys.DELETE_RECORDS, () -> topics(partitions));
         return super.deleteRecords(partitions, options);
     }
 
     @Override
     public ListOffsetsResult listOffsets(Map<TopicPartition, OffsetSpec> partitions,
             ListOffsetsOptions options) {
-        requested.note(AclOperation.DESCRIBE, () -> topics(partitions));
+        note(ApiKeys.LIST_OFFSETS, () -> topics(partitions));
         return super.listOffsets(partitions, options);
     }
 
     @Override
     public DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources,
             DescribeConfigsOptions options) {
-        requested.note(AclOperation.DESCRIBE_CONFIGS, () -> names(resources, ConfigResource::name));
+        note(ApiKeys.DESCRIBE_CONFIGS, () -> names(resources, ConfigResource::name));
         return super.describeConfigs(resources, options);
     }
 
     @Override
     public AlterConfigsResult incrementalAlterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> configs,
             AlterConfigsOptions options) {
-        requested.note(AclOperation.ALTER_CONFIGS, () -> names(configs.keySet(), ConfigResource::name));
+        note(ApiKeys.INCREMENTAL_ALTER_CONFIGS, () -> names(configs.keySet(), ConfigResource::name));
         return super.incrementalAlterConfigs(configs, options);
     }
 
     @Override
     public ListConfigResourcesResult listConfigResources(Set<ConfigResource.Type> types,
             ListConfigResourcesOptions options) {
-        requested.note(AclOperation.DESCRIBE_CONFIGS, List::of);
+        note(ApiKeys.LIST_CONFIG_RESOURCES, List::of);
         return super.listConfigResources(types, options);
     }
 
     @Override
     public DescribeClientQuotasResult describeClientQuotas(ClientQuotaFilter filter,
             DescribeClientQuotasOptions options) {
-        requested.note(AclOperation.DESCRIBE_CONFIGS, List::of);
+        note(ApiKeys.DESCRIBE_CLIENT_QUOTAS, List::of);
         return super.describeClientQuotas(filter, options);
     }
 
     @Override
     public AlterClientQuotasResult alterClientQuotas(Collection<ClientQuotaAlteration> quotas,
             AlterClientQuotasOptions options) {
-        requested.note(AclOperation.ALTER_CONFIGS, List::of);
+        note(ApiKeys.ALTER_CLIENT_QUOTAS, List::of);
         return super.alterClientQuotas(quotas, options);
     }
 
     @Override
     public AlterUserScramCredentialsResult alterUserScramCredentials(
             List<UserScramCredentialAlteration> users, AlterUserScramCredentialsOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, List::of);
         return super.alterUserScramCredentials(users, options);
     }
 
     @Override
     public CreateAclsResult createAcls(Collection<AclBinding> acls, CreateAclsOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.CREATE_ACLS, List::of);
         return super.createAcls(acls, options);
     }
 
     @Override
     public DeleteAclsResult deleteAcls(Collection<AclBindingFilter> filters, DeleteAclsOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.DELETE_ACLS, List::of);
         return super.deleteAcls(filters, options);
     }
 
     @Override
     public ElectLeadersResult electLeaders(ElectionType type, @Nullable Set<TopicPartition> partitions,
             ElectLeadersOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.ELECT_LEADERS, List::of);
         return super.electLeaders(type, partitions, options);
     }
 
@@ -222,117 +228,117 @@ final class NotingAdmin extends ForwardingAdmin {
     public AlterPartitionReassignmentsResult alterPartitionReassignments(
             Map<TopicPartition, Optional<NewPartitionReassignment>> partitions,
             AlterPartitionReassignmentsOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, List::of);
         return super.alterPartitionReassignments(partitions, options);
     }
 
     @Override
     public AddRaftVoterResult addRaftVoter(int voter, Uuid directory, Set<RaftVoterEndpoint> endpoints,
             AddRaftVoterOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.ADD_RAFT_VOTER, List::of);
         return super.addRaftVoter(voter, directory, endpoints, options);
     }
 
     @Override
     public RemoveRaftVoterResult removeRaftVoter(int voter, Uuid directory, RemoveRaftVoterOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.REMOVE_RAFT_VOTER, List::of);
         return super.removeRaftVoter(voter, directory, options);
     }
 
     @Override
     public UpdateFeaturesResult updateFeatures(Map<String, FeatureUpdate> updates,
             UpdateFeaturesOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.UPDATE_FEATURES, List::of);
         return super.updateFeatures(updates, options);
     }
 
     @Override
     public UnregisterBrokerResult unregisterBroker(int broker, UnregisterBrokerOptions options) {
-        requested.note(AclOperation.ALTER, List::of);
+        note(ApiKeys.UNREGISTER_BROKER, List::of);
         return super.unregisterBroker(broker, options);
     }
 
     @Override
     public DescribeConsumerGroupsResult describeConsumerGroups(Collection<String> groups,
             DescribeConsumerGroupsOptions options) {
-        requested.note(AclOperation.DESCRIBE, () -> groups);
+        note(ApiKeys.CONSUMER_GROUP_DESCRIBE, () -> groups);
         return super.describeConsumerGroups(groups, options);
     }
 
     @Override
     public ListConsumerGroupOffsetsResult listConsumerGroupOffsets(
             Map<String, ListConsumerGroupOffsetsSpec> groups, ListConsumerGroupOffsetsOptions options) {
-        requested.note(AclOperation.DESCRIBE, groups::keySet);
+        note(ApiKeys.OFFSET_FETCH, groups::keySet);
         return super.listConsumerGroupOffsets(groups, options);
     }
 
     @Override
     public AlterConsumerGroupOffsetsResult alterConsumerGroupOffsets(String group,
             Map<TopicPartition, OffsetAndMetadata> offsets, AlterConsumerGroupOffsetsOptions options) {
-        requested.note(AclOperation.READ, () -> List.of(group));
+        note(ApiKeys.OFFSET_COMMIT, () -> List.of(group));
         return super.alterConsumerGroupOffsets(group, offsets, options);
     }
 
     @Override
     public RemoveMembersFromConsumerGroupResult removeMembersFromConsumerGroup(String group,
             RemoveMembersFromConsumerGroupOptions options) {
-        requested.note(AclOperation.READ, () -> List.of(group));
+        note(ApiKeys.LEAVE_GROUP, () -> List.of(group));
         return super.removeMembersFromConsumerGroup(group, options);
     }
 
     @Override
     public DeleteConsumerGroupsResult deleteConsumerGroups(Collection<String> groups,
             DeleteConsumerGroupsOptions options) {
-        requested.note(AclOperation.DELETE, () -> groups);
+        note(ApiKeys.DELETE_GROUPS, () -> groups);
         return super.deleteConsumerGroups(groups, options);
     }
 
     @Override
     public DeleteConsumerGroupOffsetsResult deleteConsumerGroupOffsets(String group,
             Set<TopicPartition> partitions, DeleteConsumerGroupOffsetsOptions options) {
-        requested.note(AclOperation.DELETE, () -> List.of(group));
+        note(ApiKeys.OFFSET_DELETE, () -> List.of(group));
         return super.deleteConsumerGroupOffsets(group, partitions, options);
     }
 
     @Override
     public DescribeClassicGroupsResult describeClassicGroups(Collection<String> groups,
             DescribeClassicGroupsOptions options) {
-        requested.note(AclOperation.DESCRIBE, () -> groups);
+        note(ApiKeys.DESCRIBE_GROUPS, () -> groups);
         return super.describeClassicGroups(groups, options);
     }
 
     @Override
     public DescribeShareGroupsResult describeShareGroups(Collection<String> groups,
             DescribeShareGroupsOptions options) {
-        requested.note(AclOperation.DESCRIBE, () -> groups);
+        note(ApiKeys.SHARE_GROUP_DESCRIBE, () -> groups);
         return super.describeShareGroups(groups, options);
     }
 
     @Override
     public DescribeStreamsGroupsResult describeStreamsGroups(Collection<String> groups,
             DescribeStreamsGroupsOptions options) {
-        requested.note(AclOperation.DESCRIBE, () -> groups);
+        note(ApiKeys.STREAMS_GROUP_DESCRIBE, () -> groups);
         return super.describeStreamsGroups(groups, options);
     }
 
     @Override
     public ListShareGroupOffsetsResult listShareGroupOffsets(Map<String, ListShareGroupOffsetsSpec> groups,
             ListShareGroupOffsetsOptions options) {
-        requested.note(AclOperation.DESCRIBE, groups::keySet);
+        note(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, groups::keySet);
         return super.listShareGroupOffsets(groups, options);
     }
 
     @Override
     public AlterShareGroupOffsetsResult alterShareGroupOffsets(String group,
             Map<TopicPartition, Long> offsets, AlterShareGroupOffsetsOptions options) {
-        requested.note(AclOperation.READ, () -> List.of(group));
+        note(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, () -> List.of(group));
         return super.alterShareGroupOffsets(group, offsets, options);
     }
 
     @Override
     public DeleteShareGroupOffsetsResult deleteShareGroupOffsets(String group, Set<String> topics,
             DeleteShareGroupOffsetsOptions options) {
-        requested.note(AclOperation.DELETE, () -> List.of(group));
+        note(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, () -> List.of(group));
         return super.deleteShareGroupOffsets(group, topics, options);
     }
 }

@@ -42,12 +42,12 @@ record GuardedOperations(NodeOperations operations, Supplier<ClusterImage> image
     }
 
     private static <Q> List<AccessRight> requiredRights(Requested<Q> requested, ClientAccess client) {
-        return requested.operation().accessRule().requiredRights(requested.arguments(), client);
+        return requested.operation().accessRule().requiredRights().apply(requested.arguments(), client);
     }
 
     private static <Q> Requested<Q> permitted(Requested<Q> requested, ClientAccess client) {
         return new Requested<>(requested.operation(),
-                requested.operation().accessRule().permitted(requested.arguments(), client));
+                requested.operation().accessRule().permitted().apply(requested.arguments(), client));
     }
 
     /**
@@ -72,7 +72,8 @@ record GuardedOperations(NodeOperations operations, Supplier<ClusterImage> image
             List<NodeStatusResponse> results) {
         VisibleStatus visible = new VisibleStatus(admission.client(), images.get().topics());
         return NodeOperations.join(ownStatus(admission, own), IntStream.range(0, results.size()).mapToObj(
-                i -> admission.permitted().get(i).operation().accessRule().visible(results.get(i), visible))
+                i -> admission.permitted().get(i).operation().accessRule().visible().apply(visible,
+                        results.get(i)))
                 .toList());
     }
 

@@ -6,9 +6,11 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.port.MemoryAccount;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.fetch.PartitionFinder;
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.fetch.ShardFetchSession.PartitionResult;
+import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
 import java.util.ArrayList;
@@ -302,5 +304,21 @@ public final class FetchSession {
     @Override
     public String toString() {
         return "a fetch session of " + wanted.size() + " partitions";
+    }
+
+    /** Finds the partitions of one shard for fetches. */
+    private record HostedPartitions(ShardReplicas on) implements PartitionFinder {
+        @Override
+        public @Nullable Partition find(TopicIdPartition id) {
+            return on.find(id) instanceof ShardReplicas.PartitionLookup.Hosted(Partition partition)
+                    ? partition
+                    : null;
+        }
+
+        @Override
+        public Errors errorForMissing(TopicIdPartition id) {
+            return on.find(id) instanceof ShardReplicas.PartitionLookup.Unavailable(Errors error) ? error
+                    : Errors.NOT_LEADER_OR_FOLLOWER;
+        }
     }
 }

@@ -4,36 +4,53 @@ import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Decides who may call an operation, and what they see of its result. Only a node with an authorizer applies it.
  *
  * @param <Q> the arguments
+ * @param requiredRights returns the rights that a client needs; a refusal names the first one that it lacks
+ * @param permitted returns the arguments for the handler, without those that the client may not use
+ * @param visible returns what the client may see of the result
  */
-@FunctionalInterface
-public interface OperationRule<Q> {
-    /**
-     * Returns the rights that a client needs. A refusal names the first one that it lacks.
-     *
-     * @param client logs no missing rights, here and in the other methods
-     */
-    List<AccessRight> requiredRights(Q arguments, ClientAccess client);
+public record OperationRule<Q>(BiFunction<Q, ClientAccess, List<AccessRight>> requiredRights,
+        BiFunction<Q, ClientAccess, Q> permitted,
+        BiFunction<VisibleStatus, NodeStatusResponse, NodeStatusResponse> visible) {
+    /** Replaces a hidden topic, since an empty list stands for all topics. */
+    private static final String NO_TOPIC = "";
 
-    /** Returns the arguments for the handler, without those that the client may not use. */
-    default Q permitted(Q arguments, ClientAccess client) {
-        return arguments;
+    /** Returns a rule that needs some rights, and hides the topics that the client may not describe. */
+    public static <Q> OperationRule<Q> requiring(BiFunction<Q, ClientAccess, List<AccessRight>> rights) {
+        return new OperationRule<>(rights, (arguments, _) -> arguments, VisibleStatus::of);
     }
 
-    /** Returns what the client may see of the result; by default all but the topics that it may not describe. */
-    default NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
-        return visible.of(result);
-    }
-
-    /** Returns the rule of an operation that needs these rights on the cluster. */
-    static <Q> OperationRule<Q> onCluster(AclOperation... operations) {
+    /** Returns such a rule for rights on the cluster. */
+    public static <Q> OperationRule<Q> onCluster(AclOperation... operations) {
         List<AccessRight> rights = Stream.of(operations).map(AccessRight::onCluster).toList();
-        return (_, _) -> rights;
+        return requiring((_, _) -> rights);
+    }
+
+    /** Returns the same for names of topics. The handler gets no hidden one, since its counts would show that it exists. */
+    public static OperationRule<List<String>> ofTopics(AclOperation... onCluster) {
+        return OperationRule.<List<String>>onCluster(onCluster).permitting((topics, client) -> topics.stream()
+                .map(each -> client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, each) ? each : NO_TOPIC)
+                .toList());
+    }
+
+    public OperationRule<Q> permitting(BiFunction<Q, ClientAccess, Q> arguments) {
+        return new OperationRule<>(requiredRights, arguments, visible);
+    }
+
+    public OperationRule<Q> showing(
+            BiFunction<VisibleStatus, NodeStatusResponse, NodeStatusResponse> result) {
+        return new OperationRule<>(requiredRights, permitted, result);
+    }
+
+    public OperationRule<Q> showingAll() {
+        return showing((_, result) -> result);
     }
 }

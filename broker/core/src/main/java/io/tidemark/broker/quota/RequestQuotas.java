@@ -18,8 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
@@ -163,5 +166,31 @@ public final class RequestQuotas {
     private static ThrottledUsage inPercent(ThrottledUsage usage) {
         return new ThrottledUsage(usage.limit() / NANOS_PER_PERCENT, usage.perSecond() / NANOS_PER_PERCENT,
                 usage.delayMs(), usage.sinceMs());
+    }
+
+    /** Applies the delay that the active controller has computed for a client that creates or deletes partitions. */
+    private static final class ControllerMutations implements QuotaRule<ApiMessage, ApiMessage> {
+        @Override
+        public long onResponse(ApiRequest<ApiMessage> request, ApiMessage response, MeteredLimit limit) {
+            int delayMs = ThrottleTime.of(response);
+            if (delayMs > 0)
+                limit.delayed(delayMs);
+            return delayMs;
+        }
+    }
+
+    /** Counts the bytes of Produce requests, which are appended in any case. */
+    private static final class ProducedBytes implements QuotaRule<ProduceRequestData, ProduceResponseData> {
+        @Override
+        public long onRequest(ApiRequest<ProduceRequestData> request, MeteredLimit limit) {
+            return limit.charge(bytes(request));
+        }
+
+        private static int bytes(ApiRequest<ProduceRequestData> request) {
+            ObjectSerializationCache cache = new ObjectSerializationCache();
+            short headerVersion = ApiKeys.PRODUCE.requestHeaderVersion(request.version());
+            return request.header().size(cache, headerVersion)
+                    + request.body().size(cache, request.version());
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.broker.repair;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.access.AccessRight;
@@ -66,8 +67,9 @@ public final class RequestedScrubs {
     public NodeOperation<ScrubRequest> operation() {
         AccessRight describe = AccessRight.onCluster(AclOperation.DESCRIBE);
         return new NodeOperation<>(NodeStatusRequest::hasScrub, NodeStatusRequest::getScrub,
-                (_, client) -> client.mayOnCluster(AclOperation.CLUSTER_ACTION) ? List.of(describe)
-                        : List.of(AccessRight.onCluster(AclOperation.ALTER), describe),
+                OperationRule.requiring(
+                        (_, client) -> client.mayOnCluster(AclOperation.CLUSTER_ACTION) ? List.of(describe)
+                                : List.of(AccessRight.onCluster(AclOperation.ALTER), describe)),
                 OperationAudit.each(this::auditEvents), call -> progress(call.arguments(), status -> {
                     if (status == null) {
                         call.closeConnection();

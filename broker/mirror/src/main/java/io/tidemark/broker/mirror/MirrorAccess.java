@@ -1,9 +1,7 @@
 package io.tidemark.broker.mirror;
 
-import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
-import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -19,9 +17,7 @@ import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.status.NodeStatusApi;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.text.Printable;
-import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -34,37 +30,19 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
 
     /** Returns the rule of a description. */
     static OperationRule<MirrorRequest> toDescribe(Supplier<ClusterImage> images) {
-        return new OperationRule<>() {
-            @Override
-            public List<AccessRight> requiredRights(MirrorRequest request, ClientAccess client) {
-                return List.of(AccessRight.onCluster(AclOperation.DESCRIBE));
-            }
-
-            @Override
-            public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
-                return result.toBuilder()
+        return OperationRule.<MirrorRequest>onCluster(AclOperation.DESCRIBE)
+                .showing((visible, result) -> result.toBuilder()
                         .setMirror(new MirrorAccess(visible, images.get().mirrors())
                                 .described(result.getMirror()))
-                        .build();
-            }
-        };
+                        .build());
     }
 
-    /** Returns the rule of all other requests: each changes the cluster, or makes the node connect to another one. */
+    /**
+     * Returns the rule of all other requests: each changes the cluster, or makes the node connect to another one. A client
+     * with Alter could grant itself the right to describe any topic.
+     */
     static OperationRule<MirrorRequest> toOperate() {
-        return new OperationRule<>() {
-            @Override
-            public List<AccessRight> requiredRights(MirrorRequest request, ClientAccess client) {
-                return List.of(AccessRight.onCluster(AclOperation.ALTER),
-                        AccessRight.onCluster(AclOperation.DESCRIBE));
-            }
-
-            // A client with Alter could grant itself the right to describe any topic.
-            @Override
-            public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
-                return result;
-            }
-        };
+        return OperationRule.<MirrorRequest>onCluster(AclOperation.ALTER, AclOperation.DESCRIBE).showingAll();
     }
 
     static Stream<String> auditLines(MirrorRequest request, TopicsImage topics) {

@@ -1,12 +1,10 @@
 package io.tidemark.broker.search;
 
-import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
-import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.service.BrokerContext;
@@ -16,7 +14,6 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScanResponse;
 import java.time.Duration;
@@ -62,23 +59,14 @@ public final class SearchService implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
+        // Records stay as they are, even if they name other topics.
+        OperationRule<ScanRequest> rule = OperationRule.<ScanRequest>requiring(
+                (scan, _) -> List.of(new AccessRight(AclOperation.READ, ResourceType.TOPIC, scan.getTopic())))
+                .showingAll();
         return List.of(
-                new NodeOperation<>(NodeStatusRequest::hasScan, NodeStatusRequest::getScan, new ScanRule(),
+                new NodeOperation<>(NodeStatusRequest::hasScan, NodeStatusRequest::getScan, rule,
                         OperationAudit.oncePer(AUDIT_PERIOD, scan -> "Search reads topic " + scan.getTopic()),
                         this::scan));
-    }
-
-    private static final class ScanRule implements OperationRule<ScanRequest> {
-        @Override
-        public List<AccessRight> requiredRights(ScanRequest scan, ClientAccess client) {
-            return List.of(new AccessRight(AclOperation.READ, ResourceType.TOPIC, scan.getTopic()));
-        }
-
-        /** Records stay as they are, even if they name other topics. */
-        @Override
-        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
-            return result;
-        }
     }
 
     /** Runs one step of a connection at a time, which bounds the responses that it does not read. */

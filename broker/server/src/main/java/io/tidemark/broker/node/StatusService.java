@@ -1,7 +1,6 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.catalog.RemoteStorage;
-import io.tidemark.broker.operation.NamedTopicsRule;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
@@ -66,7 +65,7 @@ final class StatusService implements BrokerService {
     @Override
     public List<NodeOperation<?>> operations() {
         Clock clock = context.environment().clock();
-        NamedTopicsRule ofTopics = new NamedTopicsRule(AclOperation.DESCRIBE);
+        OperationRule<List<String>> ofTopics = OperationRule.ofTopics(AclOperation.DESCRIBE);
         List<NodeOperation<?>> operations = new ArrayList<>(List.of(
                 new RequestedScrubs(context.metadataShard(), clock, replicas.host()).operation(),
                 new NodeOperation<>(NodeStatusRequest::getIncludeCluster, NodeStatusRequest::getTopicsList,

@@ -1,10 +1,10 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.api.FanOut;
-import io.tidemark.broker.operation.NamedTopicsRule;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -32,24 +32,18 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
     public List<NodeOperation<?>> operations() {
         return List.of(
                 new NodeOperation<>(NodeStatusRequest::getIncludeCluster, NodeStatusRequest::getTopicsList,
-                        new WritersRule(), OperationAudit.none(), this::list));
+                        OperationRule.ofTopics(AclOperation.DESCRIBE).showing(BackpressureService::visible),
+                        OperationAudit.none(), this::list));
     }
 
     /** A writer is named only to those who may list clients. */
-    private static final class WritersRule extends NamedTopicsRule {
-        WritersRule() {
-            super(AclOperation.DESCRIBE);
-        }
-
-        @Override
-        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
-            NodeStatusResponse.Builder rest = visible.of(result).toBuilder();
-            if (rest.getHeldBackPartitionsCount() > 0
-                    && !visible.client().mayOnCluster(AclOperation.DESCRIBE_CONFIGS))
-                rest.getHeldBackPartitionsBuilderList()
-                        .forEach(HeldBackPartition.Builder::clearHeaviestWriter);
-            return rest.build();
-        }
+    private static NodeStatusResponse visible(VisibleStatus visible, NodeStatusResponse result) {
+        NodeStatusResponse.Builder rest = visible.of(result).toBuilder();
+        if (rest.getHeldBackPartitionsCount() > 0
+                && !visible.client().mayOnCluster(AclOperation.DESCRIBE_CONFIGS))
+            rest.getHeldBackPartitionsBuilderList()
+                    .forEach(HeldBackPartition.Builder::clearHeaviestWriter);
+        return rest.build();
     }
 
     private void list(OperationCall<List<String>> call) {

@@ -1,6 +1,5 @@
 package io.tidemark.broker.status;
 
-import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.activity.ShardClients;
 import io.tidemark.broker.net.activity.TopicUses;
@@ -75,7 +74,9 @@ public final class ClientsService implements BrokerService {
     @Override
     public List<NodeOperation<?>> operations() {
         return List.of(new NodeOperation<>(NodeStatusRequest::hasClients, NodeStatusRequest::getClients,
-                new ClientsRule(), OperationAudit.none(), call -> {
+                OperationRule.<ClientsRequest>requiring((request, _) -> requiredRights(request))
+                        .showing(ClientsService::visible),
+                OperationAudit.none(), call -> {
                     try {
                         pool.execute(() -> list(call));
                     } catch (RejectedExecutionException _) {
@@ -85,29 +86,25 @@ public final class ClientsService implements BrokerService {
     }
 
     /** Names of clients need DescribeConfigs, as they do in quotas. */
-    private static final class ClientsRule implements OperationRule<ClientsRequest> {
-        @Override
-        public List<AccessRight> requiredRights(ClientsRequest request, ClientAccess client) {
-            AccessRight onCluster = AccessRight.onCluster(AclOperation.DESCRIBE);
-            AccessRight onQuotas = AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS);
-            return request.getTopic().isEmpty() ? List.of(onCluster, onQuotas) : List.of(onCluster,
-                    new AccessRight(AclOperation.DESCRIBE, ResourceType.TOPIC, request.getTopic()), onQuotas);
-        }
+    private static List<AccessRight> requiredRights(ClientsRequest request) {
+        AccessRight onCluster = AccessRight.onCluster(AclOperation.DESCRIBE);
+        AccessRight onQuotas = AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS);
+        return request.getTopic().isEmpty() ? List.of(onCluster, onQuotas) : List.of(onCluster,
+                new AccessRight(AclOperation.DESCRIBE, ResourceType.TOPIC, request.getTopic()), onQuotas);
+    }
 
-        /** Clients choose their other texts, and could probe for topics if those were withheld. */
-        @Override
-        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
-            if (!result.hasClients())
-                return result;
-            NodeStatusResponse.Builder rest = result.toBuilder();
-            for (ConnectionStatus.Builder each : rest.getClientsBuilder().getConnectionsBuilderList()) {
-                RefusedRequest refusal = each.getRefusal();
-                if (each.hasRefusal() && !visible.client().may(AclOperation.DESCRIBE,
-                        ResourceType.fromCode((byte) refusal.getResourceType()), refusal.getResource()))
-                    each.getRefusalBuilder().setResource("(withheld)");
-            }
-            return rest.build();
+    /** Clients choose their other texts, and could probe for topics if those were withheld. */
+    private static NodeStatusResponse visible(VisibleStatus visible, NodeStatusResponse result) {
+        if (!result.hasClients())
+            return result;
+        NodeStatusResponse.Builder rest = result.toBuilder();
+        for (ConnectionStatus.Builder each : rest.getClientsBuilder().getConnectionsBuilderList()) {
+            RefusedRequest refusal = each.getRefusal();
+            if (each.hasRefusal() && !visible.client().may(AclOperation.DESCRIBE,
+                    ResourceType.fromCode((byte) refusal.getResourceType()), refusal.getResource()))
+                each.getRefusalBuilder().setResource("(withheld)");
         }
+        return rest.build();
     }
 
     private void list(OperationCall<ClientsRequest> call) {

@@ -1,10 +1,10 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.api.FanOut;
-import io.tidemark.broker.operation.NamedTopicsRule;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -34,7 +34,7 @@ public record HostedLogService(ReplicaHost replicas, MetadataCache images) imple
     public List<NodeOperation<?>> operations() {
         return List.of(new NodeOperation<>(request -> request.getLogTopicsCount() > 0,
                 NodeStatusRequest::getLogTopicsList,
-                new NamedTopicsRule(), OperationAudit.none(), this::list));
+                OperationRule.ofTopics(), OperationAudit.none(), this::list));
     }
 
     private void list(OperationCall<List<String>> call) {

@@ -18,19 +18,11 @@ import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
 
 /** Describes the clients that exceed their quotas on this node. Safe on any thread. */
-public final class ThrottleStatus implements BrokerService {
+public record ThrottleStatus(RequestQuotas requests, AddressQuotas addresses) implements BrokerService {
     private static final Comparator<ThrottledClient> LONGEST_FIRST = Comparator
             .comparingLong(ThrottledClient::getSinceMs).reversed().thenComparing(ThrottledClient::getUser)
             .thenComparing(ThrottledClient::getClientId).thenComparing(ThrottledClient::getAddress)
             .thenComparing(ThrottledClient::getQuota);
-
-    private final RequestQuotas requests;
-    private final AddressQuotas addresses;
-
-    public ThrottleStatus(RequestQuotas requests, AddressQuotas addresses) {
-        this.requests = requests;
-        this.addresses = addresses;
-    }
 
     /** Names of clients need DescribeConfigs, as they do in quotas. */
     @Override

@@ -1,10 +1,10 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.catalog.StoreRegistration;
-import io.tidemark.broker.operation.NamedTopicsRule;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
@@ -46,7 +46,7 @@ public final class TierStatuses {
 
     /** Returns the operations. A request about the cluster gets only the partitions that have a problem. */
     public List<NodeOperation<?>> operations() {
-        NamedTopicsRule rule = new NamedTopicsRule(AclOperation.DESCRIBE);
+        OperationRule<List<String>> rule = OperationRule.ofTopics(AclOperation.DESCRIBE);
         return List.of(
                 new NodeOperation<>(NodeStatusRequest::getIncludeTiers, NodeStatusRequest::getTopicsList,
                         rule,

@@ -2,8 +2,8 @@ package io.tidemark.cli.acls;
 
 import io.tidemark.cli.Converters;
 import io.tidemark.common.access.AclNames;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.admin.access.AclList;
-import io.tidemark.common.admin.access.ResourceOperations;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -123,7 +123,7 @@ final class AclSelection {
     /** The same, and there must be some, all of which exist for that type. */
     private Set<AclOperation> supportedOperations(ResourceType type) {
         Set<AclOperation> all = operations(type);
-        Set<AclOperation> supported = ResourceOperations.of(type);
+        Set<AclOperation> supported = ApiOperations.supportedBy(type);
         String name = AclNames.of(type);
         if (all.isEmpty())
             throw usageError("This client role needs no permission on a " + name);

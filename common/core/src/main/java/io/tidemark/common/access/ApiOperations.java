@@ -1,16 +1,20 @@
 package io.tidemark.common.access;
 
+import java.util.EnumSet;
+import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.resource.ResourceType;
 
-/**
- * The operation that each administrative request needs on its resources: the groups or else the topics or configs that
- * it names, or else the cluster. Brokers enforce it, and commands name it when a response has only an error code.
- */
+/** The operations that requests need and that resources have. Brokers enforce them, and commands name them. */
 public final class ApiOperations {
     private ApiOperations() {}
 
-    /** @throws IllegalArgumentException if the request is not an administrative one */
+    /**
+     * Returns what an administrative request needs on its groups, or else on its topics or configs, or else on the cluster.
+     *
+     * @throws IllegalArgumentException for other requests
+     */
     public static AclOperation of(ApiKeys key) {
         return switch (key) {
             case CREATE_TOPICS -> AclOperation.CREATE;
@@ -32,6 +36,25 @@ public final class ApiOperations {
                 AclOperation.DESCRIBE_CONFIGS;
             case ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS, ALTER_CLIENT_QUOTAS -> AclOperation.ALTER_CONFIGS;
             default -> throw new IllegalArgumentException(key + " is not an administrative request");
+        };
+    }
+
+    /** Returns the operations that exist for a type of resource, beside all of them. */
+    public static Set<AclOperation> supportedBy(ResourceType type) {
+        return switch (type) {
+            case TOPIC -> EnumSet.of(AclOperation.READ, AclOperation.WRITE, AclOperation.CREATE,
+                    AclOperation.DELETE, AclOperation.ALTER, AclOperation.DESCRIBE,
+                    AclOperation.DESCRIBE_CONFIGS, AclOperation.ALTER_CONFIGS);
+            case GROUP -> EnumSet.of(AclOperation.READ, AclOperation.DELETE, AclOperation.DESCRIBE,
+                    AclOperation.DESCRIBE_CONFIGS, AclOperation.ALTER_CONFIGS);
+            case CLUSTER -> EnumSet.of(AclOperation.CREATE, AclOperation.ALTER, AclOperation.DESCRIBE,
+                    AclOperation.CLUSTER_ACTION, AclOperation.DESCRIBE_CONFIGS, AclOperation.ALTER_CONFIGS,
+                    AclOperation.IDEMPOTENT_WRITE);
+            case TRANSACTIONAL_ID -> EnumSet.of(AclOperation.WRITE, AclOperation.DESCRIBE,
+                    AclOperation.TWO_PHASE_COMMIT);
+            case DELEGATION_TOKEN -> EnumSet.of(AclOperation.DESCRIBE);
+            case USER -> EnumSet.of(AclOperation.CREATE_TOKENS, AclOperation.DESCRIBE_TOKENS);
+            case ANY, UNKNOWN -> EnumSet.noneOf(AclOperation.class);
         };
     }
 }

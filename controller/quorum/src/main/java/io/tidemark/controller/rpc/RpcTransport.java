@@ -1,7 +1,11 @@
 package io.tidemark.controller.rpc;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.ServerChannel;
@@ -82,5 +86,29 @@ public record RpcTransport(EventLoop eventLoop, Executor workers, Executor looku
     /** Adds handlers that flush several frames at once, and count the bytes. */
     void addFlushing(ChannelPipeline pipeline) {
         pipeline.addLast(new FlushConsolidationHandler(FLUSH_AFTER, true), new ChannelMeter(counters));
+    }
+
+    /** Counts the bytes of one connection in both directions, without those of TLS. On the event loop. */
+    private static final class ChannelMeter extends ChannelDuplexHandler {
+        private final RpcCounters counters;
+
+        ChannelMeter(RpcCounters counters) {
+            this.counters = counters;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            if (message instanceof ByteBuf bytes)
+                counters.received(bytes.readableBytes());
+            context.fireChannelRead(message);
+        }
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // The promise belongs to the caller.
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            if (message instanceof ByteBuf bytes)
+                counters.sent(bytes.readableBytes());
+            context.write(message, promise);
+        }
     }
 }

@@ -11,9 +11,9 @@ import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.access.AclNames;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.AclList;
-import io.tidemark.common.admin.access.ResourceOperations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -78,7 +78,7 @@ public final class AclPages {
         List<AclBinding> acls = new ArrayList<>();
         for (AclOperation each : OPERATIONS.stream()
                 .filter(each -> visit.all("operation").contains(each.name())).toList()) {
-            if (each != AclOperation.ALL && !ResourceOperations.of(type).contains(each))
+            if (each != AclOperation.ALL && !ApiOperations.supportedBy(type).contains(each))
                 throw new CommandException("The operation " + AclNames.of(each)
                         + " does not apply to the resource " + AclNames.of(type));
             acls.add(acl(visit, user.contains(":") ? user : "User:" + user, name, each));

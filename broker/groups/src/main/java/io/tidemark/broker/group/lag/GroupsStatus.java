@@ -12,7 +12,6 @@ import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.service.BrokerContext;
-import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.NodeStatusRequest;
@@ -39,42 +38,33 @@ import org.jspecify.annotations.Nullable;
 public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
     public NodeOperation<GroupsRequest> operation() {
         return new NodeOperation<>(NodeStatusRequest::hasGroups, NodeStatusRequest::getGroups,
-                new GroupsRule(),
+                new OperationRule<>((_, _) -> List.of(), GroupsStatus::permitted, GroupsStatus::visible),
                 OperationAudit.none(), call -> addTo(call.result(), call.arguments(), call::complete));
     }
 
     /** A question about a group or topic that the client may not describe gets no answer, and no refusal either. */
-    private static final class GroupsRule implements OperationRule<GroupsRequest> {
-        @Override
-        public List<AccessRight> requiredRights(GroupsRequest request, ClientAccess client) {
-            return List.of();
-        }
+    private static GroupsRequest permitted(GroupsRequest request, ClientAccess client) {
+        boolean isPermitted = switch (request.getQuestionCase()) {
+            case REBALANCES_OF ->
+                client.may(AclOperation.DESCRIBE, ResourceType.GROUP, request.getRebalancesOf());
+            case READERS_OF ->
+                client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, request.getReadersOf());
+            case UNREAD ->
+                request.getUnread().getRangesList().stream().map(UnreadRange::getTopic).distinct()
+                        .allMatch(each -> client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, each));
+            case QUESTION_NOT_SET -> false;
+        };
+        return isPermitted ? request : GroupsRequest.getDefaultInstance();
+    }
 
-        @Override
-        public GroupsRequest permitted(GroupsRequest request, ClientAccess client) {
-            boolean isPermitted = switch (request.getQuestionCase()) {
-                case REBALANCES_OF ->
-                    client.may(AclOperation.DESCRIBE, ResourceType.GROUP, request.getRebalancesOf());
-                case READERS_OF ->
-                    client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, request.getReadersOf());
-                case UNREAD ->
-                    request.getUnread().getRangesList().stream().map(UnreadRange::getTopic).distinct()
-                            .allMatch(each -> client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, each));
-                case QUESTION_NOT_SET -> false;
-            };
-            return isPermitted ? request : GroupsRequest.getDefaultInstance();
-        }
-
-        @Override
-        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
-            if (!result.hasGroups())
-                return result;
-            List<String> readers = result.getGroups().getReadersList().stream()
-                    .filter(each -> visible.client().may(AclOperation.DESCRIBE, ResourceType.GROUP, each))
-                    .toList();
-            return result.toBuilder()
-                    .setGroups(result.getGroups().toBuilder().clearReaders().addAllReaders(readers)).build();
-        }
+    private static NodeStatusResponse visible(VisibleStatus visible, NodeStatusResponse result) {
+        if (!result.hasGroups())
+            return result;
+        List<String> readers = result.getGroups().getReadersList().stream()
+                .filter(each -> visible.client().may(AclOperation.DESCRIBE, ResourceType.GROUP, each))
+                .toList();
+        return result.toBuilder()
+                .setGroups(result.getGroups().toBuilder().clearReaders().addAllReaders(readers)).build();
     }
 
     private void addTo(NodeStatusResponse.Builder response, GroupsRequest request, Runnable done) {

@@ -181,4 +181,7 @@ public final class ShareGroups {
     public void end(Errors why) {
         jobs.end(why);
     }
+
+    /** The timer that deletes states again which a group does not need any more. */
+    private record CleanUpTimer(String groupId) {}
 }

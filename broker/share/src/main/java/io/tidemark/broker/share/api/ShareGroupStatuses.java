@@ -25,46 +25,37 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Describes what share groups have in flight on the node. Safe on any thread. */
-final class ShareGroupStatuses {
-    private final SharePartitions partitions;
-
-    ShareGroupStatuses(SharePartitions partitions) {
-        this.partitions = partitions;
-    }
-
+record ShareGroupStatuses(SharePartitions partitions) {
     NodeOperation<List<String>> operation() {
         return new NodeOperation<>(request -> request.getShareGroupsCount() > 0,
                 NodeStatusRequest::getShareGroupsList,
-                new ShareGroupsRule(), OperationAudit.none(), this::describe);
+                new OperationRule<>(ShareGroupStatuses::requiredRights, ShareGroupStatuses::permitted,
+                        ShareGroupStatuses::visible),
+                OperationAudit.none(), this::describe);
     }
 
     /** A client needs Describe on the groups. If it has that on the cluster, the other groups are only left out. */
-    private static final class ShareGroupsRule implements OperationRule<List<String>> {
-        @Override
-        public List<AccessRight> requiredRights(List<String> groups, ClientAccess client) {
-            return client.mayOnCluster(AclOperation.DESCRIBE) ? List.of()
-                    : groups.stream().map(ShareGroupsRule::toDescribe).toList();
-        }
+    private static List<AccessRight> requiredRights(List<String> groups, ClientAccess client) {
+        return client.mayOnCluster(AclOperation.DESCRIBE) ? List.of()
+                : groups.stream().map(ShareGroupStatuses::toDescribe).toList();
+    }
 
-        @Override
-        public List<String> permitted(List<String> groups, ClientAccess client) {
-            return groups.stream().filter(each -> client.has(toDescribe(each))).toList();
-        }
+    private static List<String> permitted(List<String> groups, ClientAccess client) {
+        return groups.stream().filter(each -> client.has(toDescribe(each))).toList();
+    }
 
-        private static AccessRight toDescribe(String group) {
-            return new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, group);
-        }
+    private static AccessRight toDescribe(String group) {
+        return new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, group);
+    }
 
-        @Override
-        public NodeStatusResponse visible(NodeStatusResponse result, VisibleStatus visible) {
-            NodeStatusResponse.Builder rest = visible.of(result).toBuilder();
-            for (int i = 0; i < rest.getShareGroupsCount(); i++) {
-                ShareGroupStatus.Builder group = rest.getShareGroupsBuilder(i);
-                int hidden = result.getShareGroups(i).getPartitionsCount() - group.getPartitionsCount();
-                group.setPartitionCount(group.getPartitionCount() - hidden);
-            }
-            return rest.build();
+    private static NodeStatusResponse visible(VisibleStatus visible, NodeStatusResponse result) {
+        NodeStatusResponse.Builder rest = visible.of(result).toBuilder();
+        for (int i = 0; i < rest.getShareGroupsCount(); i++) {
+            ShareGroupStatus.Builder group = rest.getShareGroupsBuilder(i);
+            int hidden = result.getShareGroups(i).getPartitionsCount() - group.getPartitionsCount();
+            group.setPartitionCount(group.getPartitionCount() - hidden);
         }
+        return rest.build();
     }
 
     private void describe(OperationCall<List<String>> call) {

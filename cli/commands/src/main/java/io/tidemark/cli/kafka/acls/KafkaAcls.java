@@ -5,8 +5,8 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.access.ResourceOperations;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.Console;
@@ -111,7 +111,7 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
     }
 
     private static void checkOperations(OptionRules rules, ResourceType type, Set<AclOperation> chosen) {
-        Set<AclOperation> supported = ResourceOperations.of(type);
+        Set<AclOperation> supported = ApiOperations.supportedBy(type);
         supported.add(AclOperation.ALL);
         if (!supported.containsAll(chosen))
             throw rules.usageError("ResourceType " + type + " only supports operations " + supported);

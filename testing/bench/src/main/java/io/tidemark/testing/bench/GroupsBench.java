@@ -18,9 +18,6 @@ import java.util.Map;
  * select parts by name, and {@code --dir DIR} sets the directory.
  */
 public final class GroupsBench {
-    /** Settings of both clusters: a new group does not wait for more members. */
-    public static final String SETTINGS = "group.initial.rebalance.delay.ms=0";
-
     /** With C2 the benchmark's own share of a rebalance's time is half as long. */
     private static final List<String> FLAGS = List.of("-Xmx512m", "-XX:TieredStopAtLevel=4");
 

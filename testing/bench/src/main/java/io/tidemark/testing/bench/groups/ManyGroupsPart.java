@@ -4,7 +4,6 @@ import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.ClusterComparison.Pair;
 import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.bench.Figures;
-import io.tidemark.testing.bench.GroupsBench;
 import io.tidemark.testing.bench.Part;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -36,7 +35,7 @@ public final class ManyGroupsPart implements Part {
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
-        try (ClusterComparison clusterComparison = ClusterComparison.start(directory, GroupsBench.SETTINGS)) {
+        try (ClusterComparison clusterComparison = GroupClusters.start(directory)) {
             clusterComparison.warmUp(cluster -> {
                 create(cluster);
                 return look(cluster);

@@ -3,7 +3,6 @@ package io.tidemark.testing.bench.groups;
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.ClusterComparison.Pair;
 import io.tidemark.testing.bench.Figures;
-import io.tidemark.testing.bench.GroupsBench;
 import io.tidemark.testing.bench.Part;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -33,7 +32,7 @@ public final class RebalancePart implements Part {
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
-        try (ClusterComparison clusterComparison = ClusterComparison.start(directory, GroupsBench.SETTINGS)) {
+        try (ClusterComparison clusterComparison = GroupClusters.start(directory)) {
             clusterComparison.warmUp(cluster -> {
                 CreatedTopics.create(cluster.bootstrapServers(), List.of(TOPIC), PARTITIONS, 3);
                 return rebalances(cluster, 100);

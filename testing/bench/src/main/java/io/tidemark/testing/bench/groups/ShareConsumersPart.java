@@ -4,7 +4,6 @@ import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.ClusterComparison.Pair;
 import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.bench.Figures;
-import io.tidemark.testing.bench.GroupsBench;
 import io.tidemark.testing.bench.Part;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -45,7 +44,7 @@ public final class ShareConsumersPart implements Part {
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
-        try (ClusterComparison comparison = ClusterComparison.start(directory, GroupsBench.SETTINGS)) {
+        try (ClusterComparison comparison = GroupClusters.start(directory)) {
             comparison.warmUp(cluster -> {
                 CreatedTopics.create(cluster.bootstrapServers(), List.of(TOPIC), 1, 3);
                 write(cluster.bootstrapServers());

@@ -3,7 +3,6 @@ package io.tidemark.testing.bench.groups;
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.ClusterComparison.Pair;
 import io.tidemark.testing.bench.Figures;
-import io.tidemark.testing.bench.GroupsBench;
 import io.tidemark.testing.bench.Part;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -25,7 +24,7 @@ public final class SharesPart implements Part {
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
-        try (ClusterComparison comparison = ClusterComparison.start(directory, GroupsBench.SETTINGS)) {
+        try (ClusterComparison comparison = GroupClusters.start(directory)) {
             comparison.warmUp(cluster -> {
                 CreatedTopics.create(cluster.bootstrapServers(), List.of(TOPIC), PARTITIONS, 3);
                 return joinMs(cluster, 10);

@@ -41,6 +41,21 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
     private static final String BROKERS = "brokers";
 
+    /** Only moves forward. While DRAINING, the socket is closed, and the frames that arrived before are handled. */
+    private enum Phase {
+        OPEN, DRAINING, CLOSED
+    }
+
+    private enum Flow {
+        READING,
+        /** Passes frames on; a response that is given meanwhile must not start that again. */
+        PROCESSING,
+        /** Waits for a response, for memory, or for the end of a mute or a hold. */
+        PAUSED,
+        /** Pauses after a long turn, so that the shard can serve other connections. Only its timer ends this. */
+        YIELDING
+    }
+
     private final Channel channel;
     private final EventLoopShard shard;
     private final ListenerContext context;
@@ -57,18 +72,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private volatile @Nullable DelegatedUser delegate;
     private volatile String user = "";
     private boolean isBroker;
-    private boolean isPaused;
-
-    /** Whether frames are being processed; a response that is given meanwhile must not start that again. */
-    private boolean isProcessing;
-
-    /** Whether it pauses after a long turn, so that the shard can serve other connections. */
-    private boolean isYielding;
+    private volatile Phase phase = Phase.OPEN;
+    private Flow flow = Flow.READING;
     /** The number of {@link #hold holds} that have not ended. */
     private int holds;
-    /** Whether the socket is closed. Until {@link #isClosed}, the frames that the client sent before are still handled. */
-    private volatile boolean isDisconnected;
-    private boolean isClosed;
 
     ClientConnection(Channel channel, EventLoopShard shard, ListenerContext context, FrameReceiver receiver) {
         this.channel = channel;
@@ -213,7 +220,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelRead(ChannelHandlerContext unused, Object bytes) {
-        if (isClosed) {
+        if (isClosed()) {
             ((ByteBuf) bytes).release();
             return;
         }
@@ -225,14 +232,20 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Processes the received frames, up to the limits: one read can contain hundreds. */
     private void processFrames() {
-        isProcessing = true;
+        Flow next = flow;
+        flow = Flow.PROCESSING;
         long startNanos = context.clock().monotonicNanos();
         try {
-            for (ByteBuf frame = nextFrame(); frame != null; frame = nextFrame()) {
+            ByteBuf frame;
+            while (next != Flow.YIELDING && (frame = nextFrame()) != null) {
                 requests.receive(frame, timeouts.markActive());
-                yieldAfterLongTurn(startNanos);
+                if (mustYield(startNanos)) {
+                    next = Flow.YIELDING;
+                    // A timer, since the shard would run a task before it polls its sockets again.
+                    shard.schedule(0, this::endYield);
+                }
             }
-            if (isDisconnected && holds == 0 && !receiver.hasFrame())
+            if (isDisconnected() && holds == 0 && !receiver.hasFrame())
                 end();
             memory.awaitRest();
         } catch (MalformedFrame e) {
@@ -242,7 +255,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
                 requests.onMalformed(e.getMessage());
             close(CloseReason.MALFORMED, e.getMessage());
         } finally {
-            isProcessing = false;
+            flow = next;
         }
     }
 
@@ -250,45 +263,45 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         return canTakeMore() && memory.reserveNext() ? receiver.nextFrame() : null;
     }
 
-    private void yieldAfterLongTurn(long startNanos) {
-        if (isClosed || holds > 0 || context.clock().monotonicNanos() - startNanos < NetLimits.LONG_TURN_NANOS
-                || !receiver.hasFrame())
-            return;
-        isYielding = true;
-        // A timer, since the shard would run a task before it polls its sockets again.
-        shard.schedule(0, () -> {
-            isYielding = false;
-            regulate();
-        });
+    private boolean mustYield(long startNanos) {
+        return !isClosed() && holds == 0
+                && context.clock().monotonicNanos() - startNanos >= NetLimits.LONG_TURN_NANOS
+                && receiver.hasFrame();
+    }
+
+    private void endYield() {
+        flow = Flow.PAUSED;
+        regulate();
     }
 
     // ---- flow control
 
     /** A frame with a reservation is finished even if the connection is to pause, since others wait for its memory. */
     private boolean canTakeMore() {
-        return !isClosed && !isYielding && holds == 0 && (memory.isAmidFrame() || canBeginFrame());
+        return !isClosed() && flow != Flow.YIELDING && holds == 0 && (memory.isAmidFrame() || canBeginFrame());
     }
 
     private boolean canBeginFrame() {
         return requests.canReceive()
-                && (isDisconnected || (!mute.isActive() && unsent.hasRoomFor(receiver.nextApiKey())));
+                && (isDisconnected() || (!mute.isActive() && unsent.hasRoomFor(receiver.nextApiKey())));
     }
 
     /** Resumes or pauses reading, depending on pending requests, unsent responses and free memory. */
     void regulate() {
-        if (isClosed || isProcessing)
+        if (isClosed() || flow == Flow.PROCESSING)
             return;
-        if (isDisconnected || (isPaused && canTakeMore()))
+        if (isDisconnected() || (flow == Flow.PAUSED && canTakeMore()))
             processFrames();
-        if (isDisconnected)
+        if (isDisconnected())
             return;
-        isPaused = !canTakeMore() || !memory.mayRead();
-        if (isPaused) {
+        if (flow != Flow.YIELDING)
+            flow = canTakeMore() && memory.mayRead() ? Flow.READING : Flow.PAUSED;
+        if (flow != Flow.READING) {
             memory.resetPartialAge();
             if (unsent.isShortOfMemory())
                 context.unsent().whenAvailable(this::regulateSoon);
         }
-        channel.config().setAutoRead(!isPaused);
+        channel.config().setAutoRead(flow == Flow.READING);
     }
 
     /** Runs {@link #regulate} in a task of its own, since it may itself wake up waiting connections. */
@@ -301,7 +314,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     void onRequestComplete() {
-        if (isPaused || isDisconnected)
+        if (flow != Flow.READING || isDisconnected())
             regulate();
     }
 
@@ -317,7 +330,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Handles no requests for a time, or until that is lifted; sends responses, and is not idle. On the shard. */
     public void muteFor(long ms, BooleanSupplier isLifted) {
-        if (isClosed)
+        if (isClosed())
             return;
         mute.extendTo(ms, isLifted);
         activity.onThrottled();
@@ -335,7 +348,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         holds++;
         return result -> {
             try {
-                if (isClosed)
+                if (isClosed())
                     responder.closeConnection();
                 else
                     next.accept(result);
@@ -350,12 +363,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Whether the handlers have been told that the connection has closed. On the shard. */
     public boolean isClosed() {
-        return isClosed;
+        return phase == Phase.CLOSED;
     }
 
     /** Whether no response can reach the client any more. Safe on any thread. */
     public boolean isDisconnected() {
-        return isDisconnected;
+        return phase != Phase.OPEN;
     }
 
     private void onUnmuted() {
@@ -367,7 +380,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Closes the connection; returns false if that was done before. */
     boolean close(CloseReason why, @Nullable String what) {
-        if (isClosed)
+        if (isClosed())
             return false;
         LOG.debug("Closed the connection from {} to {}, {}: {}", socketAddress(), listenerName(), why, what);
         end();
@@ -378,10 +391,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     private void end() {
-        if (isClosed)
+        if (isClosed())
             return;
-        isClosed = true;
-        isDisconnected = true;
+        phase = Phase.CLOSED;
         receiver.release();
         memory.end();
         unsent.end();
@@ -395,7 +407,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelInactive(ChannelHandlerContext unused) {
-        isDisconnected = true;
+        if (phase == Phase.OPEN)
+            phase = Phase.DRAINING;
         if (mustDrain())
             regulate();
         else

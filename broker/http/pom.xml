@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tidemark-http</artifactId>
   <name>broker/http</name>
-  <description>The HTTP listener for applications and people.</description>
+  <description>The HTTP server: the listener for applications and people, and that for metrics and health.</description>
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>

@@ -278,7 +278,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** A frame with a reservation is finished even if the connection is to pause, since others wait for its memory. */
     private boolean canTakeMore() {
-        return !isClosed() && flow != Flow.YIELDING && holds == 0 && (memory.isAmidFrame() || canBeginFrame());
+        return !isClosed() && flow != Flow.YIELDING && holds == 0
+                && (memory.isAmidFrame() || canBeginFrame());
     }
 
     private boolean canBeginFrame() {

@@ -1,22 +1,30 @@
 package io.tidemark.broker.http;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.tidemark.broker.access.Authorization;
 import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.port.Shard;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -30,10 +38,20 @@ import org.slf4j.LoggerFactory;
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
-    /** What the connections of a listener share. */
-    record Shared(Shard loop, HttpApplication application, Optional<BrowserApplication> pages,
-            Authorization authorization, HttpSecurity security,
-            BrowserGuard browsers, HttpUsage usage, long timeoutMs) {}
+    /** What a server does with its requests. Called on the event loop, so it must not block. */
+    interface Service {
+        /** Prepares a new connection, before the handlers of HTTP are added. */
+        void onAccepted(SocketChannel channel, InetAddress client);
+
+        /** Decides how a request is served, before its body is read. Must complete on the event loop. */
+        CompletableFuture<AdmittedRequest> admit(RequestHead head, HttpRequest request, Channel channel,
+                InetAddress client) throws HttpRefusal;
+
+        /** Returns the reply to a refused request, given the latest head that was valid. */
+        HttpReply refusal(Optional<RequestHead> head, int status, String message);
+
+        void addHeaders(int status, HttpHeaders headers);
+    }
 
     private sealed interface State {
         record Idle() implements State {}
@@ -49,7 +67,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         record Closed() implements State {}
     }
 
-    private final Shared shared;
+    private final HttpServer server;
+    private final Service service;
     private final SocketChannel channel;
     private final InetAddress client;
     private final PausableRequestDecoder decoder;
@@ -62,21 +81,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean isReceived;
     private long receivedBytes;
     private Charset declaredCharset = StandardCharsets.UTF_8;
-    /** Present if the current request is for a page. */
-    private Optional<BrowserApplication> pages = Optional.empty();
+    private Optional<RequestHead> head = Optional.empty();
 
-    HttpConnection(Shared shared, SocketChannel channel, InetAddress client, PausableRequestDecoder decoder) {
-        this.shared = shared;
+    HttpConnection(HttpServer server, Service service, BodyBuffer body, SocketChannel channel,
+            InetAddress client,
+            PausableRequestDecoder decoder) {
+        this.server = server;
+        this.service = service;
+        this.body = body;
         this.channel = channel;
         this.client = client;
         this.decoder = decoder;
-        body = new BodyBuffer(shared.usage().bodies());
-        timeout = shared.loop().schedule(shared.timeoutMs(), this::onTimeout);
+        timeout = server.loop().schedule(server.limits().timeoutMs(), this::onTimeout);
     }
 
     private void enter(State next) {
         state = next;
-        restartTimer(shared.timeoutMs());
+        restartTimer(server.limits().timeoutMs());
         if (next instanceof State.Idle || next instanceof State.Receiving)
             decoder.resume();
         else
@@ -85,7 +106,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void restartTimer(long delayMs) {
         timeout.cancel();
-        timeout = shared.loop().schedule(delayMs, this::onTimeout);
+        timeout = server.loop().schedule(delayMs, this::onTimeout);
     }
 
     // ---- the request
@@ -111,14 +132,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         keepsAlive = HttpUtil.isKeepAlive(request);
         requireDecoded(request);
         declaredCharset = HttpUtil.getCharset(request, StandardCharsets.UTF_8);
-        RequestHead head = RequestHead.of(request);
-        pages = shared.pages().filter(each -> each.serves(head));
-        shared.browsers().check(head.headers());
-        if (pages.isPresent())
-            shared.browsers().checkPage(head);
-        CompletableFuture<AdmittedRequest> admission = admit(head,
-                new RequestLogin(shared.security(), shared.authorization(), channel, client,
-                        request.headers().get(HttpHeaderNames.AUTHORIZATION)));
+        head = Optional.of(RequestHead.of(request));
+        CompletableFuture<AdmittedRequest> admission = service.admit(head.get(), request, channel, client);
         enter(new State.Authenticating());
         admission.whenComplete((admitted, failure) -> {
             if (state instanceof State.Closed)
@@ -128,13 +143,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             else
                 onAdmitted(request, Objects.requireNonNull(admitted));
         });
-    }
-
-    private CompletableFuture<AdmittedRequest> admit(RequestHead head,
-            RequestLogin login) {
-        return pages.isPresent() ? pages.get().admit(head, login)
-                : login.byRequest().thenApply(caller -> AdmittedRequest
-                        .ofUser(text -> shared.application().handle(head.toCall(caller, text))));
     }
 
     private static void requireDecoded(HttpObject message) throws HttpRefusal {
@@ -169,23 +177,26 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         enter(new State.Calling());
         CompletableFuture.completedFuture(text).thenCompose(request.serve())
                 .exceptionally(this::internalError)
-                .thenAccept(reply -> shared.loop().dispatch(() -> onResult(reply), () -> {}));
+                .thenAccept(reply -> server.loop().dispatch(() -> onResult(reply), () -> {}));
     }
 
     private HttpReply internalError(Throwable failure) {
         OutOfMemory.escalate(failure);
         LOG.error("Failed to serve an HTTP request from {}", client.getHostAddress(), failure);
-        return refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR.code(),
+        return service.refusal(head, HttpResponseStatus.INTERNAL_SERVER_ERROR.code(),
                 "The request has failed; the node's log has the reason.");
     }
 
     // ---- the reply
 
     private void onResult(HttpReply reply) {
+        if (!(state instanceof State.Closed) && body.tryHold(reply)) {
+            send(reply);
+            return;
+        }
+        reply.rest().onEnd().run();
         if (state instanceof State.Closed)
             release();
-        else if (body.tryHold(reply))
-            send(reply);
         else
             refuse(HttpRefusal.noMemory());
     }
@@ -193,28 +204,51 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void refuse(HttpRefusal refusal) {
         keepsAlive = false;
         body.release();
-        send(refusal(refusal.status(), String.valueOf(refusal.getMessage())));
-    }
-
-    private HttpReply refusal(int status, String message) {
-        return pages.isPresent() ? pages.get().refusal(status, message)
-                : shared.application().refusal(status, message);
+        send(service.refusal(head, refusal.status(), String.valueOf(refusal.getMessage())));
     }
 
     private void send(HttpReply reply) {
         enter(new State.Replying());
-        ReplyWriter writer;
+        HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1,
+                HttpResponseStatus.valueOf(reply.status()));
         try {
-            writer = new ReplyWriter(channel, reply, !isHeadRequest);
+            reply.headers().forEach(response.headers()::set);
         } catch (IllegalArgumentException invalidHeader) {
             send(internalError(invalidHeader));
             return;
         }
-        writer.headers().set("Connection", keepsAlive ? "keep-alive" : "close");
-        if (reply.status() == HttpResponseStatus.UNAUTHORIZED.code())
-            writer.headers().add("WWW-Authenticate", shared.security().challenges());
-        shared.usage().replied(reply.status());
-        writer.write(this::onWritten);
+        long length = reply.body().remaining() + reply.rest().length();
+        // With 304 it would be the length of the cached copy (RFC 9110, 8.6).
+        if (!response.status().equals(HttpResponseStatus.NOT_MODIFIED))
+            response.headers().set("Content-Length", length);
+        response.headers().set("Connection", keepsAlive ? "keep-alive" : "close");
+        service.addHeaders(reply.status(), response.headers());
+        keepsAlive = HttpUtil.isKeepAlive(response);
+        server.replied(reply.status());
+        channel.write(response);
+        writeChunk(reply.body().duplicate(), reply.rest(), isHeadRequest ? 0 : length);
+    }
+
+    /** Writes a chunk at a time, so that a client that does not read holds little direct memory. */
+    private void writeChunk(ByteBuffer current, HttpReply.Streamed rest, long leftBytes) {
+        ByteBuffer piece = current.hasRemaining() || leftBytes == 0 ? current : rest.pieces().get();
+        int size = (int) Math.min(leftBytes, Math.min(piece.remaining(), HttpLimits.CHUNK_BYTES));
+        ByteBuf chunk = Unpooled.wrappedBuffer(piece.slice(piece.position(), size));
+        piece.position(piece.position() + size);
+        boolean isLast = size == leftBytes;
+        channel.writeAndFlush(isLast ? new DefaultLastHttpContent(chunk) : new DefaultHttpContent(chunk))
+                .addListener(write -> {
+                    if (isLast || !write.isSuccess())
+                        rest.onEnd().run();
+                    if (!write.isSuccess()) {
+                        OutOfMemory.escalate(write.cause());
+                        channel.close();
+                    } else if (isLast)
+                        onWritten();
+                    else
+                        // In a task of its own, so that other connections are served meanwhile.
+                        channel.eventLoop().execute(() -> writeChunk(piece, rest, leftBytes - size));
+                });
     }
 
     private void onWritten() {
@@ -237,7 +271,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void onTimeout() {
         if (state instanceof State.Receiving)
             refuse(new HttpRefusal(HttpResponseStatus.REQUEST_TIMEOUT,
-                    "The request body did not arrive within " + shared.timeoutMs() + " ms."));
+                    "The request body did not arrive within " + server.limits().timeoutMs() + " ms."));
         else
             channel.close();
     }
@@ -246,6 +280,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     void drain() {
         keepsAlive = false;
         if (state instanceof State.Idle)
+            channel.close();
+    }
+
+    /** If the service allows half-closure, a client that has ended its output still gets the reply to its request. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent && !isReceived)
             channel.close();
     }
 
@@ -260,7 +301,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void release() {
         body.release();
-        shared.usage().closed(client);
+        server.closed(client);
     }
 
     @Override

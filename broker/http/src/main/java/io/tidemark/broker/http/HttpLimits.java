@@ -1,7 +1,7 @@
 package io.tidemark.broker.http;
 
 /**
- * The bounds of the HTTP listener.
+ * The bounds of an HTTP server.
  *
  * @param maxBufferedBytes the heap for the bodies of all requests and replies
  * @param timeoutMs how long a connection may wait for each of these: a request's head, its body, the reply, and the

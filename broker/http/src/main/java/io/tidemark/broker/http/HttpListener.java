@@ -1,36 +1,27 @@
 package io.tidemark.broker.http;
 
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.AdaptiveByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.broker.access.Authorization;
-import io.tidemark.broker.net.ClientListener;
-import io.tidemark.broker.net.ReservedAddress;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.ShardGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The node's HTTP listener. Opened and closed by the thread that runs the node. */
-@SuppressWarnings("FutureReturnValueIgnored") // Closing a channel does not fail.
 public final class HttpListener {
     private static final int LOGIN_THREADS = 2;
     private static final int MAX_WAITING_LOGINS = 1_024;
@@ -39,15 +30,9 @@ public final class HttpListener {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
 
     private final HttpEndpoint endpoint;
-    private final InetAddress address;
-    private final ReservedAddress reserved;
     private final HttpEnvironment node;
-    private final HttpLimits limits;
-    private final HttpUsage usage;
-    private final ShardGroup loops;
+    private final HttpServer server;
     private final BoundedPool logins;
-    private final ChannelGroup connections;
-    private @Nullable Channel listening;
 
     /**
      * Reserves the address. Connections are refused until {@link #serve}.
@@ -55,19 +40,16 @@ public final class HttpListener {
      * @throws IOException if it cannot be bound, with a sentence for the operator
      */
     public HttpListener(HttpEndpoint configured, HttpEnvironment node, HttpLimits limits) throws IOException {
+        this.node = node;
         try {
-            address = InetAddress.getAllByName(configured.host())[0];
-            reserved = ReservedAddress.of(new InetSocketAddress(address, configured.port()));
+            server = new HttpServer(HttpEndpoint.NAME,
+                    new InetSocketAddress(InetAddress.getAllByName(configured.host())[0], configured.port()),
+                    limits, node, node.faults());
         } catch (IOException | UnsupportedAddressTypeException e) {
             throw cannotBind(configured, e);
         }
-        endpoint = configured.withPort(reserved.port());
-        this.node = node;
-        this.limits = limits;
-        usage = new HttpUsage(limits, node.quota());
-        loops = ShardGroup.start(HttpEndpoint.NAME, 1, node.faults());
+        endpoint = configured.withPort(server.address().getPort());
         logins = new BoundedPool("http-login", LOGIN_THREADS, MAX_WAITING_LOGINS, node.faults());
-        connections = new DefaultChannelGroup(loops.shard(0).eventLoop());
     }
 
     private static IOException cannotBind(HttpEndpoint endpoint, Throwable cause) {
@@ -86,58 +68,63 @@ public final class HttpListener {
     public void serve(HttpApplication application,
             Function<HttpApplication, Optional<BrowserApplication>> pages,
             Authorization authorization) throws IOException {
-        Shard loop = loops.shard(0);
+        Shard loop = server.loop();
+        boolean isLoopback = server.address().getAddress().isLoopbackAddress();
         HttpApplication guarded = authorization.plugin().<HttpApplication>map(
                 plugin -> new PluginAuthorizedApplication(application, plugin, loop,
                         endpoint.securedAs().name()))
                 .orElse(application);
-        ServerBootstrap bootstrap = bootstrap(
-                new HttpConnection.Shared(loop, guarded, pages.apply(guarded), authorization,
-                        new HttpSecurity(node, endpoint, loop, logins),
-                        new BrowserGuard(node.config(), endpoint, address.isLoopbackAddress()), usage,
-                        limits.timeoutMs()));
-        reserved.close();
-        ChannelFuture bound = bootstrap.bind(address, endpoint.port()).awaitUninterruptibly();
-        if (!bound.isSuccess())
-            throw cannotBind(endpoint, bound.cause());
-        listening = bound.channel();
+        try {
+            server.serve(new Applications(guarded, pages.apply(guarded), authorization,
+                    new HttpSecurity(node, endpoint, loop, logins),
+                    new BrowserGuard(node.config(), endpoint, isLoopback)));
+        } catch (IOException e) {
+            throw cannotBind(endpoint, e);
+        }
         LOG.info("Serving HTTP on {}; clients authenticate as on the listener {} ({})", endpoint,
                 endpoint.securedAs().name(), endpoint.securedAs().protocol());
-        if (!endpoint.hasTls() && !endpoint.isOpen() && !address.isLoopbackAddress())
+        if (!endpoint.hasTls() && !endpoint.isOpen() && !isLoopback)
             LOG.warn("Passwords and tokens reach {} unencrypted: begin http.listener with https://",
                     endpoint);
     }
 
-    private ServerBootstrap bootstrap(HttpConnection.Shared shared) {
-        return new ServerBootstrap().group(loops.eventLoops()).channel(ClientListener.serverChannel())
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                // The shards' arenas have locks, which they should share with no other thread.
-                .childOption(ChannelOption.ALLOCATOR, new AdaptiveByteBufAllocator())
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR,
-                        new FixedRecvByteBufAllocator(HttpLimits.CHUNK_BYTES))
-                .childHandler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel channel) {
-                        accept(channel, shared);
-                    }
-                });
-    }
-
-    private void accept(SocketChannel channel, HttpConnection.Shared shared) {
-        InetAddress client = channel.remoteAddress().getAddress();
-        if (!usage.tryOpen(client)) {
-            node.logRefusal("too many connections", client, "there are too many connections: it takes "
-                    + limits.maxConnections()
-                    + ", within max.connections, max.connections.per.ip and the memory");
-            channel.close();
-            return;
+    /** Passes the requests of clients that may send them to the application or the pages. */
+    private record Applications(HttpApplication application, Optional<BrowserApplication> pages,
+            Authorization authorization, HttpSecurity security, BrowserGuard browsers)
+            implements
+                HttpConnection.Service {
+        @Override
+        public void onAccepted(SocketChannel channel, InetAddress client) {
+            security.encrypt(channel, client);
         }
-        connections.add(channel);
-        shared.security().encrypt(channel, client);
-        PausableRequestDecoder decoder = new PausableRequestDecoder(channel);
-        channel.pipeline().addLast(decoder, new HttpResponseEncoder(),
-                new HttpConnection(shared, channel, client, decoder));
+
+        @Override
+        public CompletableFuture<AdmittedRequest> admit(RequestHead head, HttpRequest request,
+                Channel channel,
+                InetAddress client) throws HttpRefusal {
+            browsers.check(head.headers());
+            RequestLogin login = new RequestLogin(security, authorization, channel, client,
+                    request.headers().get(HttpHeaderNames.AUTHORIZATION));
+            if (pages.isEmpty() || !pages.get().serves(head))
+                return login.byRequest().thenApply(
+                        caller -> AdmittedRequest
+                                .ofUser(text -> application.handle(head.toCall(caller, text))));
+            browsers.checkPage(head);
+            return pages.get().admit(head, login);
+        }
+
+        @Override
+        public HttpReply refusal(Optional<RequestHead> head, int status, String message) {
+            return pages.isPresent() && head.filter(pages.get()::serves).isPresent()
+                    ? pages.get().refusal(status, message) : application.refusal(status, message);
+        }
+
+        @Override
+        public void addHeaders(int status, HttpHeaders headers) {
+            headers.set("X-Content-Type-Options", "nosniff");
+            if (status == HttpResponseStatus.UNAUTHORIZED.code())
+                headers.add("WWW-Authenticate", security.challenges());
+        }
     }
 
     /** Returns the endpoint, with the actual port if the configured one is 0. */
@@ -147,21 +134,12 @@ public final class HttpListener {
 
     /** Returns the listener's metrics. Safe on any thread. */
     public MetricSource metrics() {
-        return usage;
+        return server;
     }
 
     /** Stops to accept connections, lets the requests in progress finish, and ends the threads. */
     public void close() throws InterruptedException {
-        if (loops.eventLoops().isShuttingDown())
-            return;
-        reserved.close();
-        if (listening != null)
-            listening.close().await(DRAIN_MS);
-        loops.shard(0).execute(
-                () -> connections.forEach(each -> each.pipeline().get(HttpConnection.class).drain()));
-        connections.newCloseFuture().await(DRAIN_MS);
-        connections.close().await(DRAIN_MS);
+        server.close(DRAIN_MS);
         logins.close(DRAIN_MS);
-        loops.close(DRAIN_MS);
     }
 }

@@ -1,7 +1,28 @@
 package io.tidemark.broker.http;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The response to a call. The listener adds the length of the body, which it only reads. */
-public record HttpReply(int status, Map<String, String> headers, ByteBuffer body) {}
+public record HttpReply(int status, Map<String, String> headers, ByteBuffer body, Streamed rest) {
+    /**
+     * Bytes after the body, which are produced only as fast as the client reads them. Used on the event loop.
+     *
+     * @param pieces returns the next bytes, which stay valid until its next call
+     * @param onEnd is called once, when no more pieces are needed
+     */
+    public record Streamed(long length, Supplier<ByteBuffer> pieces, Runnable onEnd) {
+        private static final Streamed NONE = new Streamed(0, () -> ByteBuffer.allocate(0), () -> {});
+    }
+
+    public HttpReply(int status, Map<String, String> headers, ByteBuffer body) {
+        this(status, headers, body, Streamed.NONE);
+    }
+
+    static HttpReply text(int status, String line) {
+        return new HttpReply(status, Map.of("Content-Type", "text/plain; charset=utf-8"),
+                StandardCharsets.UTF_8.encode(line + "\n"));
+    }
+}

@@ -9,9 +9,9 @@ import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.util.AsciiString;
-import io.tidemark.common.port.DirectMemory;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Decodes requests only while its connection is ready for them. Pipelined requests therefore wait as bytes, and all but
@@ -19,15 +19,17 @@ import java.util.List;
  */
 final class PausableRequestDecoder extends HttpRequestDecoder {
     private final Channel channel;
+    private final IntPredicate hasRoomFor;
     private boolean isPaused;
     private boolean isDecoding;
     private boolean isDiscarding;
     private int headers;
 
-    PausableRequestDecoder(Channel channel) {
+    PausableRequestDecoder(Channel channel, IntPredicate hasRoomFor) {
         super(new HttpDecoderConfig().setMaxInitialLineLength(HttpLimits.MAX_LINE_BYTES)
                 .setMaxHeaderSize(HttpLimits.MAX_HEADER_BYTES).setMaxChunkSize(HttpLimits.CHUNK_BYTES));
         this.channel = channel;
+        this.hasRoomFor = hasRoomFor;
         setDiscardAfterReads(1);
     }
 
@@ -68,7 +70,7 @@ final class PausableRequestDecoder extends HttpRequestDecoder {
         }
         if (actualReadableBytes() == 0)
             return;
-        if (!DirectMemory.hasRoomFor(actualReadableBytes()))
+        if (!hasRoomFor.test(actualReadableBytes()))
             throw new IOException("no direct memory is left for the input");
         channel.config().setAutoRead(!isPaused);
     }

@@ -58,7 +58,7 @@ final class TestHttpNode implements HttpApplication {
 
     final SimulatedClock clock = new SimulatedClock();
     final List<String> refusals = new CopyOnWriteArrayList<>();
-    /** The replies to calls of {@code /later}, which the test completes. */
+    /** The replies to calls of {@code /later}, which the test completes. {@code /later/block} blocks the event loop. */
     final BlockingQueue<CompletableFuture<HttpReply>> pending = new LinkedBlockingQueue<>();
     final HttpListener listener;
     private final NodeConfig config;
@@ -103,6 +103,8 @@ final class TestHttpNode implements HttpApplication {
         if (call.path().contains("later")) {
             CompletableFuture<HttpReply> later = new CompletableFuture<>();
             pending.add(later);
+            if (call.path().contains("block"))
+                later.join();
             return later;
         }
         return CompletableFuture.completedFuture(reply(200, switch (String.join("/", call.path())) {

@@ -1,7 +1,6 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.metrics.MonitoredNode;
-import io.tidemark.broker.metrics.MonitoringServer;
+import io.tidemark.broker.http.MonitoringServer;
 import io.tidemark.broker.metrics.ProcessMetrics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * The metrics and the health of a node, from the begin of its start to the end of its stop. The node's parts are added
  * by the thread that runs it.
  */
-final class NodeMonitoring implements MonitoredNode {
+final class NodeMonitoring {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMonitoring.class);
 
     private final MetricSource disks;
@@ -41,8 +40,9 @@ final class NodeMonitoring implements MonitoredNode {
         int colon = address.lastIndexOf(':');
         String host = address.substring(0, colon).replace("[", "").replace("]", "");
         try {
-            server = MonitoringServer.start(
-                    new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))), this, clock);
+            server = new MonitoringServer(
+                    new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))),
+                    MonitoringServer.LIMITS, this::metrics, this::notReadyBecause, clock);
             LOG.info("Serving metrics and health checks on {}", address);
         } catch (IOException e) {
             LOG.error("Failed to bind metrics.listener {}, so metrics are disabled: {}", address,
@@ -63,8 +63,7 @@ final class NodeMonitoring implements MonitoredNode {
         isServing = true;
     }
 
-    @Override
-    public List<MetricSource> metrics() {
+    private List<MetricSource> metrics() {
         List<MetricSource> sources = new ArrayList<>();
         sources.add(new ProcessMetrics());
         sources.add(disks);
@@ -77,8 +76,7 @@ final class NodeMonitoring implements MonitoredNode {
         return sources;
     }
 
-    @Override
-    public List<String> notReadyBecause() {
+    List<String> notReadyBecause() {
         if (!isServing)
             return List.of("The node is starting.");
         List<String> reasons = new ArrayList<>();

@@ -68,7 +68,7 @@ final class LabelTexts {
         while (same < values.length && values[same] == latestValues[same])
             same++;
         if (same > 0)
-            text.appendCopy(begin(count - 1), valueEnds[same - 1]);
+            text.append(text.bytes(), begin(count - 1), begin(count - 1) + valueEnds[same - 1]);
         return same;
     }
 

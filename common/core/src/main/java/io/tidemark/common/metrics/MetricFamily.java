@@ -1,7 +1,5 @@
 package io.tidemark.common.metrics;
 
-import java.io.IOException;
-
 /**
  * All values of one metric, each with other labels. It has the texts of the values, and refers to those of the labels:
  * a page of a million lines is small. Used by one thread.
@@ -72,23 +70,22 @@ public final class MetricFamily {
         return dropped;
     }
 
-    /** Returns how many bytes {@link #writeTo} writes. */
+    /** Returns how many bytes all lines have. */
     long length() {
         return series.size() == 0 ? 0
                 : nameBegin + (long) series.size() * (head.size() - nameBegin) + labelBytes
                         + series.bytesInUse();
     }
 
-    /** Writes the family; nothing if it has no values. */
-    void writeTo(PageOutput out) throws IOException {
-        if (series.size() == 0)
-            return;
-        out.write(head.bytes(), 0, nameBegin);
-        for (int i = 0; i < series.size(); i++) {
-            int number = series.labels(i);
-            out.write(head.bytes(), nameBegin, head.size());
-            out.write(labels.bytes(), labels.begin(number), labels.end(number));
-            out.write(series.bytes(), series.begin(i), series.end(i));
-        }
+    int size() {
+        return series.size();
+    }
+
+    /** Appends the line of a value; before the first one, also the family's help and type. */
+    void appendLine(int index, TextBuffer out) {
+        int number = series.labels(index);
+        out.append(head.bytes(), index == 0 ? 0 : nameBegin, head.size())
+                .append(labels.bytes(), labels.begin(number), labels.end(number))
+                .append(series.bytes(), series.begin(index), series.end(index));
     }
 }

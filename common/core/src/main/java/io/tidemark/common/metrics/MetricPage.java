@@ -1,22 +1,27 @@
 package io.tidemark.common.metrics;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The values of all metrics at one time, in the text format of Prometheus (version 0.0.4). Several sources may add to
- * the same family. One thread adds all values; after that, any number of threads may write the page.
+ * the same family. One thread adds all values; after that, any number of threads may read the page.
  */
 public final class MetricPage {
     /** The size of all labels from which on values with new ones are dropped. */
     private static final int MAX_LABEL_BYTES = 1 << 25;
+
+    /** A piece ends with the line that reaches this size, so it seldom exceeds 64 KiB. */
+    private static final int PIECE_BYTES = 63 << 10;
 
     private final Map<String, MetricFamily> families = new TreeMap<>();
 
@@ -87,23 +92,34 @@ public final class MetricPage {
         return families.values().stream().mapToLong(MetricFamily::length).sum();
     }
 
-    /** Writes all families, sorted by name. */
-    public void writeTo(OutputStream out) throws IOException {
-        PageOutput pieces = new PageOutput(out);
-        for (MetricFamily each : families.values())
-            each.writeTo(pieces);
-        pieces.flush();
+    /** Returns the text in pieces, sorted by family. Each is valid until the next; at the end they are empty. */
+    public Supplier<ByteBuffer> pieces() {
+        return new Supplier<>() {
+            private final Queue<MetricFamily> left = new ArrayDeque<>(families.values());
+            private final TextBuffer piece = new TextBuffer();
+            private int line;
+
+            @Override
+            public ByteBuffer get() {
+                piece.clear();
+                while (piece.size() < PIECE_BYTES && !left.isEmpty()) {
+                    if (line < left.element().size())
+                        left.element().appendLine(line++, piece);
+                    else {
+                        left.remove();
+                        line = 0;
+                    }
+                }
+                return ByteBuffer.wrap(piece.bytes(), 0, piece.size());
+            }
+        };
     }
 
     /** Returns the text of the page. */
     @Override
     public String toString() {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try {
-            writeTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return out.toString(StandardCharsets.UTF_8);
+        return Stream.generate(pieces()).takeWhile(ByteBuffer::hasRemaining)
+                .map(StandardCharsets.UTF_8::decode)
+                .collect(Collectors.joining());
     }
 }

@@ -55,21 +55,16 @@ final class TextBuffer {
     }
 
     TextBuffer append(String text) {
-        return append(text.getBytes(StandardCharsets.UTF_8));
+        byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+        return append(encoded, 0, encoded.length);
     }
 
-    private TextBuffer append(byte[] text) {
-        reserve(text.length);
-        System.arraycopy(text, 0, bytes, size, text.length);
-        size += text.length;
+    /** Appends a part of an array, which may be {@link #bytes}. */
+    TextBuffer append(byte[] source, int from, int to) {
+        reserve(to - from);
+        System.arraycopy(source, from, bytes, size, to - from);
+        size += to - from;
         return this;
-    }
-
-    /** Appends a part of this text again. */
-    void appendCopy(int begin, int length) {
-        reserve(length);
-        System.arraycopy(bytes, begin, bytes, size, length);
-        size += length;
     }
 
     /** Appends the name or the value of a label. */

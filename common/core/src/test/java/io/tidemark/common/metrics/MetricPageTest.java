@@ -3,8 +3,6 @@ package io.tidemark.common.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -15,19 +13,18 @@ class MetricPageTest {
     private final MetricPage page = new MetricPage();
 
     /** Returns the text, whose length must be as announced. */
-    private static String text(MetricPage page) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        page.writeTo(out);
-        assertThat(page.length()).isEqualTo(out.size());
-        return out.toString(StandardCharsets.UTF_8);
+    private static String text(MetricPage page) {
+        String text = page.toString();
+        assertThat(page.length()).isEqualTo(text.getBytes(StandardCharsets.UTF_8).length);
+        return text;
     }
 
-    private String text() throws IOException {
+    private String text() {
         return text(page);
     }
 
     @Test
-    void writesFamiliesByNameWithTheValuesOfAllSources() throws IOException {
+    void writesFamiliesByNameWithTheValuesOfAllSources() {
         page.gauge("b", "How many.", "topic", "partition").add(1.5, "orders", "0");
         page.counter("a_total", "All of them.").add(3);
         page.gauge("b", "How many.", "topic", "partition").add(1e15, "orders", "1");
@@ -45,14 +42,14 @@ class MetricPageTest {
     }
 
     @Test
-    void usersTextStaysTextInALabel() throws IOException {
+    void usersTextStaysTextInALabel() {
         page.gauge("lag", "Lag.", "group").add(0, "a\"} 1\nb \\ größe");
 
         assertThat(text()).endsWith("lag{group=\"a\\\"} 1\\nb \\\\ größe\"} 0\n");
     }
 
     @Test
-    void writesValuesThatAreNotNumbersAsPrometheusReadsThem() throws IOException {
+    void writesValuesThatAreNotNumbersAsPrometheusReadsThem() {
         for (double each : new double[] {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY})
             page.gauge("x", "X.").add(each);
 
@@ -66,7 +63,7 @@ class MetricPageTest {
     }
 
     @Test
-    void aFullFamilyDropsFurtherValuesAndCountsThem() throws IOException {
+    void aFullFamilyDropsFurtherValuesAndCountsThem() {
         MetricPage small = new MetricPage(20, 1_000_000);
         for (int i = 0; i < 23; i++)
             small.gauge("full", "Full.", "number").add(i, String.valueOf(i));
@@ -79,7 +76,7 @@ class MetricPageTest {
     }
 
     @Test
-    void valuesWithFurtherLabelsAreDroppedWhenTheseTakeTooMuchMemory() throws IOException {
+    void valuesWithFurtherLabelsAreDroppedWhenTheseTakeTooMuchMemory() {
         MetricPage small = new MetricPage(20, 100);
         String[] labels = {"x".repeat(100)};
         small.gauge("a", "A.", "text").add(1, labels);
@@ -91,7 +88,7 @@ class MetricPageTest {
     }
 
     @Test
-    void familiesMayShareTheLabelsOfAValue() throws IOException {
+    void familiesMayShareTheLabelsOfAValue() {
         String[] names = {"topic", "partition"};
         for (int i = 0; i < 3; i++) {
             String[] labels = {"orders", String.valueOf(i)};
@@ -105,7 +102,7 @@ class MetricPageTest {
     }
 
     @Test
-    void aPageInTheMemoryOfAnotherHasNothingOfIt() throws IOException {
+    void aPageInTheMemoryOfAnotherHasNothingOfIt() {
         for (int i = 0; i < 100; i++)
             page.gauge("old", "Old.", "number").add(i, String.valueOf(i));
         page.gauge("x", "Old.", "old").add(1, "old");
@@ -138,7 +135,7 @@ class MetricPageTest {
     }
 
     @Test
-    void aLargeFamilyIsWrittenWhole() throws IOException {
+    void aLargeFamilyIsWrittenWhole() {
         for (int i = 0; i < 10_000; i++)
             page.gauge("large", "Large.", "number").add(i, String.valueOf(i));
 

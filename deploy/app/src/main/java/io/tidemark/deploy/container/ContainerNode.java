@@ -1,12 +1,10 @@
 package io.tidemark.deploy.container;
 
-import io.tidemark.broker.metrics.MonitoredNode;
-import io.tidemark.broker.metrics.MonitoringServer;
+import io.tidemark.broker.http.MonitoringServer;
 import io.tidemark.cli.PrivateFiles;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.deploy.storage.KafkaStorage;
@@ -93,9 +91,9 @@ public final class ContainerNode {
     /** Answers the image's health check, whatever listeners the node has, and prints what Kafka's tools wait for. */
     public void onServing(int nodeId, Supplier<List<String>> notReadyBecause, PrintWriter out) {
         try {
-            MonitoringServer server = MonitoringServer.start(
+            MonitoringServer server = new MonitoringServer(
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
-                    new HealthOnly(notReadyBecause), SystemClock.INSTANCE);
+                    MonitoringServer.LIMITS, List::of, notReadyBecause, SystemClock.INSTANCE);
             Path directory = Path.of(Files.isWritable(Path.of("/tmp")) ? "/tmp" : "/dev/shm");
             Files.writeString(directory.resolve(PORT_FILE), server.port() + "\n");
         } catch (IOException e) {
@@ -104,17 +102,5 @@ public final class ContainerNode {
         }
         out.println("[BrokerLifecycleManager id=" + nodeId + "] Transitioning from RECOVERY to RUNNING.");
         out.println("[KafkaRaftServer nodeId=" + nodeId + "] Kafka Server started");
-    }
-
-    private record HealthOnly(Supplier<List<String>> reasons) implements MonitoredNode {
-        @Override
-        public List<MetricSource> metrics() {
-            return List.of();
-        }
-
-        @Override
-        public List<String> notReadyBecause() {
-            return reasons.get();
-        }
     }
 }

@@ -6,8 +6,6 @@ import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -28,9 +26,7 @@ class DeadLetterCountsTest {
     private String page() throws Exception {
         MetricPage page = new MetricPage();
         counts.addTo(page);
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        page.writeTo(text);
-        return text.toString(StandardCharsets.UTF_8);
+        return page.toString();
     }
 
     @Test

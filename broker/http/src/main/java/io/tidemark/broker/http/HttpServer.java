@@ -1,0 +1,167 @@
+package io.tidemark.broker.http;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.AdaptiveByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tidemark.broker.net.ClientListener;
+import io.tidemark.broker.net.ReservedAddress;
+import io.tidemark.common.metrics.MetricFamily;
+import io.tidemark.common.metrics.MetricPage;
+import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.DirectMemory;
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.port.ShardGroup;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves HTTP on one port. Its own event loop owns the connections. Opened and closed by the thread that runs the node;
+ * the metrics are safe on any thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Closing a channel does not fail.
+final class HttpServer implements MetricSource {
+    private static final int CLOSE_MS = 2_000;
+
+    private final ReservedAddress reserved;
+    private final InetSocketAddress address;
+    private final HttpLimits limits;
+    private final @Nullable HttpEnvironment node;
+    private final MemoryBudget bodies;
+    private final ShardGroup loops;
+    private final ChannelGroup connections;
+    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicLong refusedConnections = new AtomicLong();
+    private final Map<Integer, Long> repliesByStatus = new ConcurrentSkipListMap<>(
+            Map.of(HttpResponseStatus.OK.code(), 0L));
+    private @Nullable Channel listening;
+
+    /**
+     * Reserves the address. Connections are refused until {@link #serve}.
+     *
+     * @param node null if clients of other ports must not keep a connection out, as for health checks
+     */
+    HttpServer(String name, InetSocketAddress wanted, HttpLimits limits, @Nullable HttpEnvironment node,
+            FaultHandler faults) throws IOException {
+        reserved = ReservedAddress.of(wanted);
+        address = new InetSocketAddress(wanted.getAddress(), reserved.port());
+        this.limits = limits;
+        this.node = node;
+        bodies = new MemoryBudget(limits.maxBufferedBytes());
+        loops = ShardGroup.start(name, 1, faults);
+        connections = new DefaultChannelGroup(loops.shard(0).eventLoop());
+    }
+
+    /** Returns the address, with the port that the system has chosen if 0 was requested. */
+    InetSocketAddress address() {
+        return address;
+    }
+
+    Shard loop() {
+        return loops.shard(0);
+    }
+
+    HttpLimits limits() {
+        return limits;
+    }
+
+    /** Starts to accept connections. */
+    void serve(HttpConnection.Service service) throws IOException {
+        ServerBootstrap bootstrap = new ServerBootstrap().group(loops.eventLoops())
+                .channel(ClientListener.serverChannel()).option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                // The shards' arenas have locks, which they should share with no other thread.
+                .childOption(ChannelOption.ALLOCATOR, new AdaptiveByteBufAllocator())
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR,
+                        new FixedRecvByteBufAllocator(HttpLimits.CHUNK_BYTES))
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        accept(channel, service);
+                    }
+                });
+        reserved.close();
+        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
+        if (!bound.isSuccess())
+            throw new IOException(bound.cause().getMessage(), bound.cause());
+        listening = bound.channel();
+    }
+
+    private void accept(SocketChannel channel, HttpConnection.Service service) {
+        InetAddress client = channel.remoteAddress().getAddress();
+        if (open.get() >= limits.maxConnections() || !hasRoomFor(HttpLimits.CHUNK_BYTES)
+                || (node != null && !node.quota().tryOpen(HttpEndpoint.NAME, client))) {
+            refusedConnections.incrementAndGet();
+            if (node != null)
+                node.logRefusal("too many connections", client, "there are too many connections: it takes "
+                        + limits.maxConnections()
+                        + ", within max.connections, max.connections.per.ip and the memory");
+            channel.close();
+            return;
+        }
+        open.incrementAndGet();
+        connections.add(channel);
+        service.onAccepted(channel, client);
+        PausableRequestDecoder decoder = new PausableRequestDecoder(channel, this::hasRoomFor);
+        channel.pipeline().addLast(decoder, new HttpResponseEncoder(),
+                new HttpConnection(this, service, new BodyBuffer(bodies), channel, client, decoder));
+    }
+
+    private boolean hasRoomFor(int directBytes) {
+        return (node == null && directBytes <= HttpLimits.CHUNK_BYTES)
+                || DirectMemory.hasRoomFor(directBytes);
+    }
+
+    void closed(InetAddress client) {
+        if (node != null)
+            node.quota().closed(HttpEndpoint.NAME, client);
+        open.decrementAndGet();
+    }
+
+    void replied(int status) {
+        repliesByStatus.merge(status, 1L, Long::sum);
+    }
+
+    @Override
+    public void addTo(MetricPage page) {
+        page.gauge("tidemark_http_connections", "Open connections of the HTTP listener.").add(open.get());
+        page.counter("tidemark_http_refused_connections_total",
+                "HTTP connections that were closed at a limit.")
+                .add(refusedConnections.get());
+        page.gauge("tidemark_http_buffered_bytes", "The heap that bodies of HTTP requests and replies take.")
+                .add(bodies.usedBytes());
+        MetricFamily replies = page.counter("tidemark_http_responses_total",
+                "HTTP responses, by their status.",
+                "status");
+        repliesByStatus.forEach((status, count) -> replies.add(count.longValue(), status.toString()));
+    }
+
+    /** Stops to accept connections, gives the requests in progress some time to finish, and ends the thread. */
+    void close(int drainMs) throws InterruptedException {
+        if (loops.eventLoops().isShuttingDown())
+            return;
+        reserved.close();
+        if (listening != null)
+            listening.close().await(CLOSE_MS);
+        loop().execute(() -> connections.forEach(each -> each.pipeline().get(HttpConnection.class).drain()));
+        connections.newCloseFuture().await(drainMs);
+        connections.close().await(CLOSE_MS);
+        loops.close(CLOSE_MS);
+    }
+}

@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.broker.api.FanOut;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.CompactionKeys;
@@ -44,6 +45,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -221,6 +224,14 @@ public final class ReplicaHost {
     /** The replicas of each shard. */
     public List<ShardReplicas> shards() {
         return shards;
+    }
+
+    /** Calls {@code read} on each shard, and joins the results on any thread. An overloaded shard adds nothing. */
+    public <T> void collect(Function<ShardReplicas, List<T>> read, Consumer<List<T>> done) {
+        FanOut.<ShardReplicas, List<T>>run(shards,
+                (shard, found) -> shard.shard().dispatch(() -> found.accept(read.apply(shard)),
+                        () -> found.accept(List.of())),
+                all -> done.accept(all.stream().flatMap(List::stream).toList()));
     }
 
     /** Returns the limit of what the automatic balance copies to this broker. Thread-safe. */

@@ -81,7 +81,7 @@ final class StatusService implements BrokerService {
                 NodeOperation.ofFlag(request -> request.getIncludeCluster() || request.getIncludePlacements(),
                         OperationRule.onCluster(AclOperation.DESCRIBE), OperationAudit.none(),
                         this::listPlacements)));
-        operations.addAll(new TierStatuses(replicas.host().shards(),
+        operations.addAll(new TierStatuses(replicas.host(),
                 replicas.remoteStorage().map(RemoteStorage::health).orElse(null),
                 replicas.remoteStorage().map(RemoteStorage::writer).orElse(null), clock).operations());
         return operations;

@@ -1,6 +1,5 @@
 package io.tidemark.broker.status;
 
-import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
@@ -48,16 +47,12 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
 
     private void list(OperationCall<List<String>> call) {
         Set<String> topics = Set.copyOf(call.arguments());
-        FanOut.<ShardReplicas, List<HeldBackPartition>>run(replicas.shards(),
-                (shard, found) -> shard.shard().dispatch(() -> found.accept(read(shard, topics)),
-                        () -> found.accept(List.of())),
-                all -> {
-                    call.result().addAllHeldBackPartitions(all.stream().flatMap(List::stream)
-                            .sorted(Comparator.comparingLong(HeldBackPartition::getUnreplicatedBytes)
-                                    .reversed())
-                            .limit(NodeStatusApi.MAX_PARTITIONS).toList());
-                    call.complete();
-                });
+        replicas.collect(shard -> read(shard, topics), all -> {
+            call.result().addAllHeldBackPartitions(all.stream()
+                    .sorted(Comparator.comparingLong(HeldBackPartition::getUnreplicatedBytes).reversed())
+                    .limit(NodeStatusApi.MAX_PARTITIONS).toList());
+            call.complete();
+        });
     }
 
     private static List<HeldBackPartition> read(ShardReplicas shard, Set<String> topics) {

@@ -1,6 +1,5 @@
 package io.tidemark.broker.status;
 
-import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
@@ -41,15 +40,10 @@ public record HostedLogService(ReplicaHost replicas, MetadataCache images) imple
         Map<ShardReplicas, List<TopicIdPartition>> wanted = call.arguments().stream().distinct()
                 .flatMap(this::partitions).limit(MAX_LOGS)
                 .collect(Collectors.groupingBy(each -> replicas.of(each.topicPartition())));
-        FanOut.<ShardReplicas, List<HostedLog>>run(replicas.shards(),
-                (shard, found) -> shard.shard().dispatch(
-                        () -> found.accept(read(shard, wanted.getOrDefault(shard, List.of()))),
-                        () -> found.accept(List.of())),
-                all -> {
-                    call.result().setHostedLogs(HostedLogs.newBuilder()
-                            .addAllLogs(all.stream().flatMap(List::stream).toList()));
-                    call.complete();
-                });
+        replicas.collect(shard -> read(shard, wanted.getOrDefault(shard, List.of())), all -> {
+            call.result().setHostedLogs(HostedLogs.newBuilder().addAllLogs(all));
+            call.complete();
+        });
     }
 
     private Stream<TopicIdPartition> partitions(String name) {

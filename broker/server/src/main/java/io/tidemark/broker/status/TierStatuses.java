@@ -5,9 +5,8 @@ import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
-import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Countdown;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.RemoteStorageStatus;
@@ -21,29 +20,18 @@ import io.tidemark.replication.tier.RemoteLog;
 import io.tidemark.replication.tier.TierStatus;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the remote storage of the node, and the partitions there that it leads. Safe on any thread. */
-public final class TierStatuses {
-    private final List<ShardReplicas> shards;
-    private final @Nullable StoreHealth health;
-    private final @Nullable StoreRegistration writer;
-    private final Clock clock;
-
-    /** Health and writer are null on a node without remote storage, which reports only partitions that need one. */
-    public TierStatuses(List<ShardReplicas> shards, @Nullable StoreHealth health,
-            @Nullable StoreRegistration writer, Clock clock) {
-        this.shards = shards;
-        this.health = health;
-        this.writer = writer;
-        this.clock = clock;
-    }
-
+/**
+ * Describes the remote storage of the node, and the partitions there that it leads. Health and writer are null on a node
+ * without remote storage, which reports only partitions that need one. Safe on any thread.
+ */
+public record TierStatuses(ReplicaHost replicas, @Nullable StoreHealth health,
+        @Nullable StoreRegistration writer, Clock clock) {
     /** Returns the operations. A request about the cluster gets only the partitions that have a problem. */
     public List<NodeOperation<?>> operations() {
         OperationRule<List<String>> rule = OperationRule.ofTopics(AclOperation.DESCRIBE);
@@ -65,20 +53,14 @@ public final class TierStatuses {
                             TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - outage.sinceNanos()));
         Set<String> topics = Set.copyOf(call.arguments());
         boolean wantsAll = evenIfWell || outage != null;
-        Queue<TieredPartition> found = new ConcurrentLinkedQueue<>();
-        Countdown running = new Countdown(shards.size(), () -> {
-            if (health != null || !found.isEmpty())
-                call.result().setRemoteStorage(
-                        status.setPartitionCount(found.size()).addAllPartitions(first(found)));
-            call.complete();
-        });
-        for (ShardReplicas shard : shards)
-            shard.shard().dispatch(() -> {
-                shard.partitions().stream()
-                        .filter(each -> topics.isEmpty() || topics.contains(each.id().topic()))
-                        .forEach(each -> add(each, wantsAll, found));
-                running.countDown();
-            }, running::countDown);
+        replicas.collect(shard -> shard.partitions().stream()
+                .filter(each -> topics.isEmpty() || topics.contains(each.id().topic()))
+                .<TieredPartition>mapMulti((each, found) -> add(each, wantsAll, found)).toList(), found -> {
+                    if (health != null || !found.isEmpty())
+                        call.result().setRemoteStorage(
+                                status.setPartitionCount(found.size()).addAllPartitions(first(found)));
+                    call.complete();
+                });
     }
 
     private RemoteStorageStatus.Builder describeWriter() {
@@ -92,14 +74,14 @@ public final class TierStatuses {
         return status.setRunId(writer.runId());
     }
 
-    private static List<TieredPartition> first(Queue<TieredPartition> found) {
+    private static List<TieredPartition> first(List<TieredPartition> found) {
         return found.stream()
                 .sorted(Comparator.comparing(TieredPartition::getTopic)
                         .thenComparingInt(TieredPartition::getPartition))
                 .limit(NodeStatusApi.MAX_TIERED_PARTITIONS).toList();
     }
 
-    private static void add(Partition partition, boolean evenIfWell, Queue<TieredPartition> found) {
+    private static void add(Partition partition, boolean evenIfWell, Consumer<TieredPartition> found) {
         LeaderTiering tiering = partition.tiering();
         TierStatus status = tiering == null ? null : tiering.status();
         if (tiering == null || status == null)
@@ -111,7 +93,7 @@ public final class TierStatuses {
                 .setRefusesRecords(tiering.isRefusing());
         if (damage != null)
             described.setDamagedSegments(damage.segments()).setDamage(shortened(damage.first()));
-        found.add(described.build());
+        found.accept(described.build());
     }
 
     private static String shortened(String problem) {

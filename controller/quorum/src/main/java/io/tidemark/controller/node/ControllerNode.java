@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.PluginLoader;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.SecurityKeys;
@@ -66,6 +67,7 @@ import io.tidemark.controller.rpc.RpcTransport;
 import io.tidemark.controller.rpc.TcpPortProbe;
 import io.tidemark.controller.rpc.TlsTransition;
 import io.tidemark.controller.service.ForwardService;
+import io.tidemark.controller.service.PolicyPlugins;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import java.io.IOException;
@@ -439,5 +441,23 @@ public final class ControllerNode implements AutoCloseable {
         return new PeriodicSweep(shard(), active,
                 config.get(SecurityKeys.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS),
                 () -> active.committed().access().tokens().isEmpty() ? null : new ExpiredTokensSweep());
+    }
+
+    /** The plug-ins of a controller. */
+    private record ControllerPlugins(Optional<AuthorizerPlugin> authorizer, PolicyPlugins policies) {
+        /** Starts those that the file names. Blocks. */
+        static ControllerPlugins start(NodeConfig config, ControllerNode.Environment environment,
+                String clusterId) throws IOException {
+            PluginLoader loader = new PluginLoader(config, environment.clock(), environment.faults(),
+                    environment.stop());
+            return new ControllerPlugins(
+                    AuthorizerPlugin.start(loader, NodeConfig.Role.CONTROLLER, clusterId),
+                    new PolicyPlugins(loader));
+        }
+
+        void close() {
+            authorizer.ifPresent(AuthorizerPlugin::close);
+            policies.close();
+        }
     }
 }

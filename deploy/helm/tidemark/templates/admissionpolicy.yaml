@@ -31,6 +31,42 @@ metadata:
 spec:
   policyName: {{ $policy }}
   validationActions: [Deny]
+{{- $policy = printf "%s.%s.watch" $name .Release.Namespace }}
+---
+# This policy allows everything, and is never deleted. When the last bound policy with StatefulSets as its parameters
+# is deleted, the API server stops watching them until it restarts, and a later policy would get their old state.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $policy }}
+  labels: {{- include "tidemark.labels" . | nindent 4 }}
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  paramKind: {apiVersion: apps/v1, kind: StatefulSet}
+  failurePolicy: Ignore
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [apps]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [statefulsets/scale]
+        resourceNames: [{{ quote $name }}]
+  validations:
+    - expression: "true"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $policy }}
+  labels: {{- include "tidemark.labels" . | nindent 4 }}
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  policyName: {{ $policy }}
+  paramRef:
+    name: {{ quote $name }}
+    namespace: {{ quote .Release.Namespace }}
+    parameterNotFoundAction: Allow
+  validationActions: [Audit]
 {{- if not .Values.pods.allowUnsafeRollout }}
 {{- $policy = printf "%s.%s.rollout" $name .Release.Namespace }}
 ---

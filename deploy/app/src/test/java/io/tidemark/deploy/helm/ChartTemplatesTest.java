@@ -117,6 +117,18 @@ class ChartTemplatesTest {
     }
 
     @Test
+    void aPolicyThatReadsStatefulSetsOutlivesThePauseOfRollouts() throws Exception {
+        RenderedChart chart = RenderedChart.of("separate", "--set=pods.allowUnsafeRollout=true");
+        JsonNode policy = chart.get("ValidatingAdmissionPolicy", "tidemark.shop.watch");
+        JsonNode binding = chart.get("ValidatingAdmissionPolicyBinding", "tidemark.shop.watch");
+
+        assertThat(policy.at("/spec/paramKind/kind").asText()).isEqualTo("StatefulSet");
+        assertThat(binding.at("/spec/policyName")).isEqualTo(policy.at("/metadata/name"));
+        for (JsonNode each : List.of(policy, binding))
+            assertThat(each.findValuesAsText("helm.sh/resource-policy")).containsExactly("keep");
+    }
+
+    @Test
     void everyAlertSelectsTheLabelsOfThePodMonitor() throws Exception {
         RenderedChart chart = RenderedChart.of("operators");
         List<String> alerts = Files.readAllLines(RenderedChart.CHART.resolve("../../monitoring/alerts.yml"))

@@ -1,6 +1,8 @@
 package io.tidemark.cli.records;
 
 import io.tidemark.cli.Converters;
+import com.google.protobuf.ByteString;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.Progress;
 import io.tidemark.cli.cluster.ConnectingCommand;
@@ -8,7 +10,6 @@ import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.consume.DecodingOptions;
 import io.tidemark.cli.consume.DecodingPrinters;
 import io.tidemark.cli.consume.RecordPrinter;
-import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.TopicPartitions;
@@ -57,6 +58,12 @@ public final class SearchCommand extends ConnectingCommand {
 
     @Option(names = "--hex", description = "The key is given in hex.")
     private boolean isKeyHex;
+
+    @Option(names = "--key-format", paramLabel = "FORMAT", description = "int32 or int64: the keys are binary integers, which --key takes as a number.")
+    private @Nullable IntegerFormat keyFormat;
+
+    @Option(names = "--value-format", paramLabel = "FORMAT", description = "int32 or int64: the values are binary integers, which --text takes as a number.")
+    private @Nullable IntegerFormat valueFormat;
 
     @Option(names = "--text", paramLabel = "TEXT", description = "A part of the key, the value or a header's value, also as a schema decodes it. Case matters.")
     private @Nullable String text;
@@ -127,8 +134,15 @@ public final class SearchCommand extends ConnectingCommand {
     private ScanFilter filter() {
         if (isKeyHex && key == null)
             throw usageError("--hex applies only to --key");
+        if (isKeyHex && keyFormat != null)
+            throw usageError("Give either --hex or --key-format");
         try {
-            return SearchFilters.of(key, isKeyHex, text, header, field);
+            ScanFilter.Builder filter = SearchFilters.of(key, isKeyHex, text, header, field).toBuilder();
+            if (key != null && keyFormat != null)
+                filter.setKey(ByteString.copyFrom(keyFormat.parse(key)));
+            if (text != null && valueFormat != null)
+                filter.setText(ByteString.copyFrom(valueFormat.parse(text)));
+            return filter.build();
         } catch (CommandException e) {
             throw usageError(String.valueOf(e.getMessage()));
         }
@@ -144,7 +158,7 @@ public final class SearchCommand extends ConnectingCommand {
                         .next((int) Math.min(RECORDS_AT_ONCE, max - matches), false)) {
                     progress.erase();
                     out().print(json ? "" : each.partition() + "\t" + each.offset() + "\t");
-                    printer.print(each);
+                    printer.print(json ? each : withDigits(each));
                     matches++;
                 }
                 out().flush();
@@ -156,6 +170,14 @@ public final class SearchCommand extends ConnectingCommand {
                     progress.update(search.cursor().summary());
             }
         }
+    }
+
+    private ConsumerRecord<byte[], byte[]> withDigits(ConsumerRecord<byte[], byte[]> record) {
+        ConsumerRecord<byte[], byte[]> shown = new ConsumerRecord<>(record.topic(), record.partition(),
+                record.offset(), keyFormat == null ? record.key() : keyFormat.toDigits(record.key()),
+                valueFormat == null ? record.value() : valueFormat.toDigits(record.value()));
+        record.headers().forEach(shown.headers()::add);
+        return shown;
     }
 
     private RecordPrinter printer(@Nullable RegistryClient registry) {

@@ -5,6 +5,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.records.SearchFilters;
 import java.nio.ByteBuffer;
+import io.tidemark.common.admin.records.IntegerFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -49,17 +50,11 @@ public enum FieldFormat {
 
     /** Returns the bytes that are shown as this text. */
     byte[] parse(String text) throws CommandException {
-        try {
-            return switch (this) {
-                case AUTOMATIC, TEXT -> text.getBytes(StandardCharsets.UTF_8);
-                case HEX -> SearchFilters.hex(text);
-                case INT32 ->
-                    ByteBuffer.allocate(Integer.BYTES).putInt(Integer.parseInt(text.strip())).array();
-                case INT64 -> ByteBuffer.allocate(Long.BYTES).putLong(Long.parseLong(text.strip())).array();
-            };
-        } catch (NumberFormatException e) {
-            throw new CommandException(
-                    "'" + text + "' is not a " + label() + "; correct it, or choose another format", e);
-        }
+        return switch (this) {
+            case AUTOMATIC, TEXT -> text.getBytes(StandardCharsets.UTF_8);
+            case HEX -> SearchFilters.hex(text);
+            case INT32 -> IntegerFormat.INT32.parse(text);
+            case INT64 -> IntegerFormat.INT64.parse(text);
+        };
     }
 }

@@ -105,7 +105,8 @@ public abstract class EverydayCommandCases {
 
     @Test
     void aMalformedFilterIsAUsageError() {
-        for (String filter : List.of("--field id", "--key zz --hex", "--text 00ff --hex"))
+        for (String filter : List.of("--field id", "--key zz --hex", "--text 00ff --hex",
+                "--key x --key-format int32", "--key 00 --hex --key-format int32"))
             assertThat(run("search any " + filter).exitCode()).as(filter).isEqualTo(2);
     }
 

@@ -19,11 +19,13 @@ final class JsonField {
 
     private final List<String> path;
     private final String text;
+    private final String unescaped;
     private final @Nullable BigDecimal number;
 
     JsonField(List<String> path, String text) {
         this.path = path;
         this.text = text;
+        unescaped = SoughtText.asJsonString(text);
         number = NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
     }
 
@@ -41,7 +43,8 @@ final class JsonField {
     private boolean matches(JsonParser parser, int depth) throws IOException {
         if (parser.currentToken().isScalarValue())
             return depth == path.size() && ((number != null && parser.currentToken().isNumeric())
-                    ? number.compareTo(parser.getDecimalValue()) == 0 : text.equals(parser.getText()));
+                    ? number.compareTo(parser.getDecimalValue()) == 0
+                    : text.equals(parser.getText()) || unescaped.equals(parser.getText()));
         boolean isArray = parser.currentToken() == JsonToken.START_ARRAY;
         while (!parser.nextValue().isStructEnd()) {
             if (!isArray && (depth == path.size() || !path.get(depth).equals(parser.currentName())))

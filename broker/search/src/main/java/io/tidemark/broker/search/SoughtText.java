@@ -35,6 +35,7 @@ final class SoughtText {
     }
 
     private final String text;
+    private final String jsonString;
     private final boolean isReadable;
     private final BytePattern literal;
     private final @Nullable BytePattern unescaped;
@@ -42,6 +43,7 @@ final class SoughtText {
 
     SoughtText(ByteString typed) {
         text = typed.toStringUtf8();
+        jsonString = asJsonString(text);
         isReadable = ReadableText.matches(text);
         literal = new BytePattern(typed.toByteArray());
         String plain = ESCAPE.matcher(text).replaceAll(
@@ -51,6 +53,16 @@ final class SoughtText {
                 : null;
         binary = HEX.matcher(text).matches() ? new BytePattern(HexFormat.ofDelimiter(" ").parseHex(text))
                 : null;
+    }
+
+    /** Returns the string that JSON shows as this text between its quotes; the text itself if there is none. */
+    static String asJsonString(String text) {
+        try (JsonParser parser = JSON.createParser('"' + text + '"')) {
+            String value = parser.nextTextValue();
+            return parser.nextToken() == null ? value : text;
+        } catch (IOException notJson) {
+            return text;
+        }
     }
 
     /** Whether it can be a part of what a schema decodes. */
@@ -73,7 +85,8 @@ final class SoughtText {
     /** Ignores the white space between tokens, and takes a string without its quotes too. */
     boolean equalsJson(String json) {
         try (JsonParser found = JSON.createParser(json); JsonParser wanted = JSON.createParser(text)) {
-            if (found.nextToken() == JsonToken.VALUE_STRING && found.getText().equals(text))
+            if (found.nextToken() == JsonToken.VALUE_STRING
+                    && (found.getText().equals(text) || found.getText().equals(jsonString)))
                 return true;
             for (; wanted.nextToken() == found.currentToken(); found.nextToken()) {
                 if (found.currentToken() == null)

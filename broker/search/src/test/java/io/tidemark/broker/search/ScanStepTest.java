@@ -159,6 +159,20 @@ class ScanStepTest {
     }
 
     @Test
+    void aStringOfJsonIsFoundWithOrWithoutItsEscapes() {
+        String shown = "a\\\"b\\n\\u00a0";
+        append(CompressionType.NONE,
+                new SimpleRecord(encoded('"' + shown + '"'), bytes("{\"s\":\"" + shown + "\"}")),
+                new SimpleRecord(encoded("\"a\""), bytes("{\"s\":\"a\"}")));
+
+        for (String typed : List.of(shown, "a\"b\n\u00a0")) {
+            assertThat(byKey(typed)).containsExactly(0L);
+            assertThat(matches(ScanFilter.newBuilder().addFieldPath("s").setFieldValue(typed)))
+                    .containsExactly(0L);
+        }
+    }
+
+    @Test
     void whatCannotBeDecodedIsAGapUnlessItMatchesElsewhere() {
         append(CompressionType.NONE, new SimpleRecord(encoded("\"ann\""), encoded("!")),
                 new SimpleRecord(encoded("\"bob\""), encoded("!")));

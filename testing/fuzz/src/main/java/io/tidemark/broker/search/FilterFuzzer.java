@@ -122,7 +122,8 @@ public final class FilterFuzzer implements FuzzTarget {
         } catch (IOException notJson) {
             return;
         }
-        boolean isEqual = found.stream().anyMatch(each -> each.asText().equals(filter.getFieldValue()));
+        boolean isEqual = found.stream().anyMatch(each -> each.asText().equals(filter.getFieldValue())
+                || each.asText().equals(SoughtText.asJsonString(filter.getFieldValue())));
         if (found.stream().noneMatch(JsonNode::isNumber))
             assertThat(result).isEqualTo(isEqual ? FilterResult.MATCH : FilterResult.MISMATCH);
     }

@@ -26,6 +26,7 @@ public record FieldText(String text, String format, int size, String problem) {
     private static final int MAX_INDENTS = 20;
     private static final int MAX_PREVIEW_CHARS = 250;
     private static final int MAX_PREVIEW_LINES = 6;
+    private static final int IDEOGRAPHIC_SPACE = 0x3000;
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_INDENTS).build())
@@ -70,7 +71,14 @@ public record FieldText(String text, String format, int size, String problem) {
     }
 
     private static String escape(String shown) {
-        return Stream.of(shown.split("\n", -1)).map(ConsoleText::escape).collect(Collectors.joining("\n"));
+        return Stream.of(shown.split("\n", -1))
+                .map(line -> ConsoleText.escape(line, FieldText::resemblesSpace))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** A reader would search for a space in place of such a character, and find nothing. */
+    private static boolean resemblesSpace(int codePoint) {
+        return Character.isSpaceChar(codePoint) && codePoint != ' ' && codePoint != IDEOGRAPHIC_SPACE;
     }
 
     /** Copies numbers as they are written, and keeps repeated names. JSON that has lines already stays as it is. */

@@ -18,6 +18,14 @@ class FieldTextTest {
     }
 
     @Test
+    void charactersThatLookLikeASpaceOrLikeNothingAreEscaped() {
+        assertThat(text("a\u00a0b\u2009c\u2028d\udb40\udc41").preview())
+                .isEqualTo("a\\u00a0b\\u2009c\\u2028d\\udb40\\udc41");
+        assertThat(new FieldText("\"\ud83d\"", "schema 1", 13, "").preview()).isEqualTo("\"\\ud83d\"");
+        assertThat(text("é\u3000😀").preview()).isEqualTo("é\u3000😀");
+    }
+
+    @Test
     void jsonIsIndentedOnlyIfThatIsWantedAndItHasNoLines() {
         FieldText json = text("{\"a\":  1} ");
         assertThat(json.lines(100, false)).isEqualTo("{\"a\":  1} ");

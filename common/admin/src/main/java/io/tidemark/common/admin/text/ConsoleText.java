@@ -2,6 +2,7 @@ package io.tidemark.common.admin.text;
 
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 
 /** Formats values for a terminal. */
 public final class ConsoleText {
@@ -25,16 +26,26 @@ public final class ConsoleText {
         return Character.isISOControl(codePoint) || Character.getType(codePoint) == Character.FORMAT;
     }
 
-    /** Writes unsafe characters other than tabs as the escapes of JSON, which a parser restores. */
+    /**
+     * Writes unsafe characters other than tabs, and unpaired surrogates, as the escapes of JSON, which a parser
+     * restores.
+     */
     public static String escape(String line) {
+        return escape(line, _ -> false);
+    }
+
+    /** Also escapes the code points that {@code isHidden} selects. */
+    public static String escape(String line, IntPredicate isHidden) {
         StringBuilder escaped = new StringBuilder(line.length());
-        for (int at = 0; at < line.length(); at++) {
-            char each = line.charAt(at);
-            if (each != '\t' && isUnsafe(each))
-                escaped.append("\\u").append(HexFormat.of().toHexDigits(each));
-            else
-                escaped.append(each);
-        }
+        line.codePoints().forEach(each -> {
+            if ((each != '\t' && isUnsafe(each)) || Character.getType(each) == Character.SURROGATE
+                    || isHidden.test(each)) {
+                for (char half : Character.toChars(each))
+                    escaped.append("\\u").append(HexFormat.of().toHexDigits(half));
+            } else {
+                escaped.appendCodePoint(each);
+            }
+        });
         return escaped.toString();
     }
 

@@ -9,11 +9,15 @@
   <div class="columns">
     @template.records.format("key", view.key().format())
     <label>Subject of the key<input name="key-subject" value="${view.key().subject()}" placeholder="${view.topic()}-key"></label>
+    <label>Protobuf message of the key<input name="key-message" value="${view.key().message()}" placeholder="The schema's first"></label>
   </div>
   <label>Value<textarea name="value" rows="8" spellcheck="false"></textarea><small>In a compacted topic, a null value deletes the key.</small></label>
   <div class="columns">
     @template.records.format("value", view.value().format())
     <label>Subject of the value<input name="subject" value="${view.value().subject()}" placeholder="${view.topic()}-value"></label>
+    <label>Protobuf message of the value<input name="value-message" value="${view.value().message()}" placeholder="The schema's first"></label>
+  </div>
+  <div class="columns">
     <label>Headers<textarea name="headers" rows="2" spellcheck="false"></textarea><small>One name=value on each line. A name alone has a null value.</small></label>
     <label>Partition<input name="to-partition" inputmode="numeric" placeholder="By key"></label>
   </div>

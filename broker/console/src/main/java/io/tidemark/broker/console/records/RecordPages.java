@@ -150,27 +150,30 @@ public final class RecordPages {
         String text = visit.text(part.label()).replace("\r\n", "\n");
         InputFormat format = format(visit, part);
         String subject = visit.text(part == RecordPart.KEY ? "key-subject" : "subject").strip();
+        String message = visit.text(part.label() + "-message").strip();
         if (!text.isEmpty() && (format == InputFormat.NULL || format == InputFormat.EMPTY))
             throw new CommandException("Clear the " + part.label() + ", or choose another format for it");
         if (text.isEmpty() && part == RecordPart.KEY && format != InputFormat.EMPTY)
             return null;
-        if (!subject.isEmpty() && format != InputFormat.SCHEMA && format != InputFormat.NULL)
+        if (!(subject + message).isEmpty() && format != InputFormat.SCHEMA && format != InputFormat.NULL)
             throw new CommandException(
-                    "Nothing was sent: the format '%s' would not encode the %s by '%s'. Choose '%s', or clear the subject"
-                            .formatted(format.label(), part.label(), subject, InputFormat.SCHEMA.label()));
+                    "Nothing was sent: the format '%s' would not encode the %s by '%s'. Choose '%s', or clear the %s"
+                            .formatted(format.label(), part.label(), subject.isEmpty() ? message : subject,
+                                    InputFormat.SCHEMA.label(), subject.isEmpty() ? "message" : "subject"));
         return switch (format) {
             case TEXT, HEX, INT32, INT64, EMPTY -> format.shownAs().parse(text);
             case SCHEMA -> encode(visit, part,
-                    subject.isEmpty() ? visit.text("topic") + "-" + part.label() : subject, text);
+                    subject.isEmpty() ? visit.text("topic") + "-" + part.label() : subject,
+                    message.isEmpty() ? null : message, text);
             case NULL -> null;
         };
     }
 
-    private static byte[] encode(Visit visit, RecordPart part, String subject, String json)
-            throws CommandException {
+    private static byte[] encode(Visit visit, RecordPart part, String subject, @Nullable String message,
+            String json) throws CommandException {
         try {
             return new PayloadEncoder(visit.registryForParsing(),
-                    new VersionName(subject, VersionName.LATEST), null).encode(part,
+                    new VersionName(subject, VersionName.LATEST), message).encode(part,
                             json.getBytes(StandardCharsets.UTF_8), SchemaLimits.MAX_VALUE_CHARS_IN_NODE);
         } catch (MalformedLine e) {
             throw new CommandException("The record " + e.getMessage(), e);

@@ -23,8 +23,8 @@ public final class TopicFormats {
     private static final int SAMPLED_RECORDS = 10;
     private static final int SAMPLED_BYTES = 256;
 
-    /** The subject is empty unless it differs from the topic's own. */
-    public record FormatGuess(InputFormat format, String subject) {}
+    /** The subject is empty unless it differs from the topic's own, and the message unless it is Protobuf's. */
+    public record FormatGuess(InputFormat format, String subject, String message) {}
 
     private final String topic;
     private final RegistryClient registry;
@@ -60,25 +60,33 @@ public final class TopicFormats {
     FormatGuess guess(RecordPart part) {
         Optional<ConsumerRecord<byte[], byte[]>> newest = sample.stream()
                 .filter(each -> part.of(each) != null).findFirst();
+        PayloadDecoder decoder = new PayloadDecoder(registry, topic, part);
         try {
             if (!registry.versions(topic + "-" + part.label(), false).isEmpty())
-                return new FormatGuess(InputFormat.SCHEMA, "");
+                return new FormatGuess(InputFormat.SCHEMA, "", messageOf(newest, part, decoder));
             Optional<RegisteredVersion> version = newest.isEmpty() ? Optional.empty()
-                    : schemaOf(newest.get(), part);
+                    : schemaOf(newest.get(), part, decoder);
             if (version.isPresent())
-                return new FormatGuess(InputFormat.SCHEMA, version.get().subject());
+                return new FormatGuess(InputFormat.SCHEMA, version.get().subject(),
+                        messageOf(newest, part, decoder));
         } catch (CommandException e) {
             failure = String.valueOf(e.getMessage());
         }
-        return new FormatGuess(newest.map(each -> withoutSchema(each, part)).orElse(InputFormat.TEXT), "");
+        return new FormatGuess(newest.map(each -> withoutSchema(each, part)).orElse(InputFormat.TEXT), "",
+                "");
     }
 
-    private Optional<RegisteredVersion> schemaOf(ConsumerRecord<byte[], byte[]> record, RecordPart part)
-            throws CommandException {
+    private static String messageOf(Optional<ConsumerRecord<byte[], byte[]>> record, RecordPart part,
+            PayloadDecoder decoder) throws CommandException {
+        TaggedPayload tagged = record.flatMap(each -> TaggedPayload.of(each, part)).orElse(null);
+        return tagged == null ? "" : decoder.messageName(tagged).orElse("");
+    }
+
+    private static Optional<RegisteredVersion> schemaOf(ConsumerRecord<byte[], byte[]> record,
+            RecordPart part, PayloadDecoder decoder) throws CommandException {
         TaggedPayload tagged = TaggedPayload.of(record, part).orElse(null);
         if (tagged == null)
             return Optional.empty();
-        PayloadDecoder decoder = new PayloadDecoder(registry, topic, part);
         try {
             // A 64-bit integer may begin like a payload.
             if (size(record, part) == Long.BYTES)

@@ -71,15 +71,25 @@ public final class PayloadDecoder {
 
     /** The same for a payload of limited size. */
     public DecodedPayload decode(TaggedPayload tagged, int maxChars) throws CommandException {
-        String name = tagged.schemaName();
         try {
-            if (!cache.containsKey(name))
-                cache.put(name, load(tagged));
-            WriterSchema schema = Objects.requireNonNull(cache.get(name))
+            WriterSchema schema = schemaOf(tagged)
                     .orElseThrow(() -> new InvalidSchemaException("the registry has no such schema"));
             return new DecodedPayload(schema.id(), new RawJson(schema.toJson(tagged.payload(), maxChars)));
         } catch (InvalidSchemaException | InvalidPayloadException e) {
-            throw new InvalidPayloadException(name + ": " + e.getMessage(), e);
+            throw new InvalidPayloadException(tagged.schemaName() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns the name of a payload's Protobuf message, for which its first bytes suffice; empty for other types of
+     * schemas, and if the payload or its schema is invalid.
+     */
+    public Optional<String> messageName(TaggedPayload tagged) throws CommandException {
+        try {
+            return schemaOf(tagged).filter(WriterSchema::isProtobuf).map(WriterSchema::parsed)
+                    .flatMap(each -> each.recordName(tagged.payload()));
+        } catch (InvalidSchemaException | InvalidPayloadException _) {
+            return Optional.empty();
         }
     }
 
@@ -87,6 +97,13 @@ public final class PayloadDecoder {
     public Optional<RegisteredVersion> find(TaggedPayload tagged) throws CommandException {
         return tagged.guid() == null ? registry.findById(tagged.id(), subject)
                 : registry.findByGuid(tagged.guid());
+    }
+
+    private Optional<WriterSchema> schemaOf(TaggedPayload tagged) throws CommandException {
+        String name = tagged.schemaName();
+        if (!cache.containsKey(name))
+            cache.put(name, load(tagged));
+        return Objects.requireNonNull(cache.get(name));
     }
 
     private Optional<WriterSchema> load(TaggedPayload tagged) throws CommandException {

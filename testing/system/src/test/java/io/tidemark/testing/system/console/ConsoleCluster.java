@@ -161,8 +161,12 @@ final class ConsoleCluster implements AutoCloseable {
 
     /** Registers an Avro schema. The first one may have to wait for the registry's topic. */
     void register(String subject, String schema) throws Exception {
+        register(subject, "AVRO", schema);
+    }
+
+    void register(String subject, String type, String schema) throws Exception {
         String path = "/subjects/" + Href.encode(subject) + "/versions";
-        String body = RestJson.object().put("schema", schema).toString();
+        String body = RestJson.object().put("schemaType", type).put("schema", schema).toString();
         HttpResponse<String> response = call(ADMIN, "POST", path, body);
         for (Polling polling = new Polling(); response.statusCode() >= 500; response = call(ADMIN, "POST",
                 path, body))

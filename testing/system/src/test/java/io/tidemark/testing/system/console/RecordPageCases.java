@@ -103,6 +103,22 @@ class RecordPageCases extends PageCases {
     }
 
     @Test
+    void aProtobufRecordIsWrittenAsTheMessageOfTheNewestOne() throws Exception {
+        cluster.createTopic("messages", 1);
+        cluster.register("messages-value", "PROTOBUF",
+                "syntax = 'proto3'; package shop; message Item { string id = 1; }"
+                        + " message Order { string id = 1; int32 count = 2; }");
+
+        browser.open("produce?topic=messages").fill("Value", "{\"id\":\"a\",\"count\":1}")
+                .fill("Protobuf message of the value", "Order").fill("Format of the value", "Text")
+                .click("Send").await("Nothing was sent")
+                .fill("Format of the value", "JSON, encoded by its schema").click("Send")
+                .await("Wrote offset 0")
+                .click("Produce").fill("Value", "{\"id\":\"b\"}").click("Send")
+                .await("Wrote offset 1", "{\"id\":\"b\",\"count\":0}");
+    }
+
+    @Test
     void integersAndWhiteSpaceAreWrittenShownAndFound() throws Exception {
         cluster.createTopic("counts", 1);
         cluster.register("counts-unrelated", "\"boolean\"");
@@ -119,6 +135,9 @@ class RecordPageCases extends PageCases {
                 .click("1").await("Key int32", "Value int64")
                 .open("records?topic=counts&key=00+00+00+08").await("1 record. Covered all 2")
                 .open("records?topic=counts&text=absent").await("0 records. Covered all 2");
+        for (String condition : List.of("--key=8", "--text=-300"))
+            assertThat(cluster.run(ConsoleCluster.ADMIN, "search", "counts", condition, "--key-format=int32",
+                    "--value-format=int64").out()).isEqualTo("0\t1\t8\t-300\n");
 
         String spaced = "\n  a\t b ";
         cluster.produce("counts", spaced);

@@ -4,6 +4,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.id.RegistryTopic;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.DeletedRecords;
@@ -12,6 +13,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 
 /** Deletes the first records of a topic's partitions, for the command and the console. */
 public final class RecordDeleter {
@@ -22,13 +25,28 @@ public final class RecordDeleter {
         if (clusterClient.topic(topic, AclOperation.DELETE).isInternal())
             throw new CommandException(
                     "'" + topic + "' is an internal topic, whose records the cluster deletes itself");
-        String policy = ResourceSettings.read(clusterClient, ConfigResource.Type.TOPIC, topic)
-                .get(TopicConfig.CLEANUP_POLICY_CONFIG);
-        if (policy != null && !policy.contains(TopicConfig.CLEANUP_POLICY_DELETE))
+        if (!isOnlyCompacted(clusterClient, topic))
+            return;
+        if (topic.equals(RegistryTopic.NAME))
             throw new CommandException(
-                    "'" + topic + "' is compacted, and no record may go before a newer one of "
-                            + "its key; 'tidemark topics alter " + topic
-                            + " --config cleanup.policy=compact,delete' allows it");
+                    "'" + topic + "' is the registry's topic; 'tidemark schemas delete' deletes schemas");
+        throw new CommandException("'" + topic + "' is compacted, and no record may go before a newer one of "
+                + "its key; 'tidemark topics alter " + topic
+                + " --config cleanup.policy=compact,delete' allows it");
+    }
+
+    /** Returns false if the user may not read the policy, since deleting records does not need that right. */
+    private static boolean isOnlyCompacted(ClusterClient clusterClient, String topic)
+            throws CommandException {
+        try {
+            String policy = ResourceSettings.read(clusterClient, ConfigResource.Type.TOPIC, topic)
+                    .get(TopicConfig.CLEANUP_POLICY_CONFIG);
+            return policy != null && !policy.contains(TopicConfig.CLEANUP_POLICY_DELETE);
+        } catch (CommandException e) {
+            if (e.getCause() instanceof AuthorizationException)
+                return false;
+            throw e;
+        }
     }
 
     /** Deletes in all partitions at once; after a failure it says in how many the records are gone. */
@@ -43,8 +61,9 @@ public final class RecordDeleter {
                 clusterClient.await(each.getValue());
                 done++;
             } catch (CommandException e) {
-                failure = new CommandException(
-                        "Partition " + each.getKey().partition() + ": " + e.getMessage(), e);
+                String reason = e.getCause() instanceof PolicyViolationException
+                        ? "the topic's cleanup.policy does not include 'delete'" : e.getMessage();
+                failure = new CommandException("Partition " + each.getKey().partition() + ": " + reason, e);
             }
         }
         if (failure != null)

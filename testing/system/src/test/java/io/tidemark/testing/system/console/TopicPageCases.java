@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.console.web.Href;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -61,6 +66,34 @@ class TopicPageCases extends PageCases {
         assertThat(cluster.nodes.process(1).output()).contains("Console empties topic emptied");
         browser.click("Settings").click("cleanup.policy").fill("cleanup.policy", "compact").confirm("emptied")
                 .click("Save").await("Changed").click("Empty").reloadUntil("is compacted");
+    }
+
+    @Test
+    void theRightToDeleteSufficesToEmptyATopic() throws Exception {
+        cluster.createTopic("swept", 1);
+        cluster.produce("swept", "a");
+        cluster.addUser("dora");
+        cluster.grant("dora", AclOperation.DELETE, ResourceType.TOPIC, "swept");
+
+        browser.logIn("dora").open("topic-empty?name=swept").reloadUntil("deletes 1 offset").confirm("swept")
+                .click("Delete records").await("Deleted 1 offset");
+
+        cluster.admin.createTopics(List.of(new NewTopic("swept-keys", 1, (short) 1)
+                .configs(Map.of("cleanup.policy", "compact")))).all().get();
+        cluster.grant("dora", AclOperation.DELETE, ResourceType.TOPIC, "swept-keys");
+        try (Producer<String, String> producer = new KafkaProducer<>(cluster.settings(ConsoleCluster.ADMIN),
+                new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("swept-keys", "k", "v")).get();
+        }
+        browser.open("topic-empty?name=swept-keys").reloadUntil("deletes 1 offset").confirm("swept-keys")
+                .click("Delete records").await("cleanup.policy does not include 'delete'");
+    }
+
+    @Test
+    void theRegistrysTopicIsNotEmptied() throws Exception {
+        cluster.register("kept", "\"null\"");
+
+        browser.open("topic-empty?name=_schemas").reloadUntil("'tidemark schemas delete'");
     }
 
     @Test

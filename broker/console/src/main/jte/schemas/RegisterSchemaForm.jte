@@ -17,11 +17,11 @@
   @if(view.verdict().isPresent())
     !{var verdict = view.verdict().get();}
     @if(verdict.existing().isPresent())
-      <p class="note info" role="status">The schema is already version ${verdict.existing().get().version()}, with id ${verdict.existing().get().id()}.</p>
+      <p class="note info check-result" role="status">The schema is already version ${verdict.existing().get().version()}, with id ${verdict.existing().get().id()}.</p>
     @elseif(verdict.objections().isEmpty())
-      <p class="note good" role="status">The subject accepts the schema, with compatibility ${view.compatibility()}. It is not registered yet.</p>
+      <p class="note good check-result" role="status">The subject accepts the schema, with compatibility ${view.compatibility()}. It is not registered yet.</p>
     @else
-      <div class="note bad" role="alert">
+      <div class="note bad check-result" role="alert">
         Nothing was registered. The subject, with compatibility ${view.compatibility()}, refuses the schema:
         <ul>@for(String each : verdict.objections().stream().limit(Paged.ROWS).toList())<li>${Printable.of(each, 2_000)}</li>@endfor</ul>
       </div>

@@ -75,6 +75,9 @@
     });
   });
 
+  // The result of a check does not apply to what is typed afterwards.
+  document.addEventListener('input', ({ target }) => target.form?.querySelector('.check-result')?.remove());
+
   // A tail keeps its newest rows.
   document.addEventListener('htmx:afterSwap', () => {
     for (const rows of document.querySelectorAll(`.tail > tbody:nth-of-type(n + ${MAX_TAIL_POLLS})`)) rows.remove();

@@ -44,7 +44,9 @@ class OperationPageCases extends PageCases {
                 .await("not registered yet").click("Register").await("Registered version 1");
 
         browser.click("New version").click("Register").await("already version 1")
-                .fill("Schema", HOSTILE).click("Register").until("a refusal", () -> !browser
+                .fill("Schema", HOSTILE)
+                .until("no verdict", () -> !browser.text().contains("already version"))
+                .click("Register").until("a refusal", () -> !browser
                         .script("return `${document.querySelector('[role=alert]:not([hidden])')}`")
                         .equals("null"))
                 .fill("Schema", schema.formatted(",{\"name\":\"added\",\"type\":\"int\"}")).click("Register")

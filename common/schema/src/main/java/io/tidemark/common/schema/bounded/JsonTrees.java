@@ -31,7 +31,8 @@ public final class JsonTrees {
     /** The most values of a schema together with its references, whose trees are all in memory at once. */
     private static final int MAX_SCHEMA_VALUES = 200_000;
     private static final int MAX_EXCERPT_CHARS = 200;
-    private static final Pattern LIBRARY_DETAILS = Pattern.compile(", from `[^`]*`|Source: REDACTED[^;]*; ");
+    private static final Pattern LIBRARY_DETAILS = Pattern.compile(", from `[^`]*`|Source: REDACTED[^;]*; "
+            + "|: enable `[^`]*` to allow| \\(not recognized as one since Feature [^)]*\\)");
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
             .maxNestingDepth(SchemaLimits.MAX_DEPTH).maxTokenCount(MAX_TOKENS).maxNumberLength(MAX_DIGITS)
             .build();
@@ -80,6 +81,11 @@ public final class JsonTrees {
     public static JsonNode readValueWithNonFinite(String text) {
         return readValueWith(text, JsonParser.Feature.STRICT_DUPLICATE_DETECTION,
                 JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS.mappedFeature());
+    }
+
+    /** As {@link #readValueWithNonFinite}, but takes the last value of a repeated key, as consumers' parsers do. */
+    public static JsonNode readValueLeniently(String text) {
+        return readValueWith(text, JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS.mappedFeature());
     }
 
     private static JsonNode readValueWith(String text, JsonParser.Feature... features) {

@@ -100,7 +100,7 @@ public final class JsonSchema implements ParsedSchema {
     /** As {@link #toJson}, but for any JSON. Serializers do not validate by default, and reading needs no schema. */
     public static String toJsonUnvalidated(ByteBuffer payload, int maxChars) {
         SchemaLimits.requireAtMost(payload.remaining(), maxChars);
-        return JsonTrees.readValueWithNonFinite(TextEncoding.stripMark(text(payload))).toString();
+        return JsonTrees.readValueLeniently(TextEncoding.stripMark(text(payload))).toString();
     }
 
     private JsonValidator validator() {

@@ -47,6 +47,19 @@ class JsonPayloadTest {
     }
 
     @Test
+    void aRepeatedKeyIsShownAsConsumersReadIt() {
+        assertThat(JsonSchema.toJsonUnvalidated(UTF_8.encode("{\"a\":1,\"a\":2}"), 100))
+                .isEqualTo("{\"a\":2}");
+    }
+
+    @Test
+    void aRefusalNamesNoOptionOfTheLibrary() {
+        for (String value : List.of("NaN", "+1", "/* c */ 1"))
+            assertThatThrownBy(() -> json("{}").fromJson(value, null))
+                    .isInstanceOf(InvalidPayloadException.class).hasMessageNotContaining("Feature");
+    }
+
+    @Test
     void backtrackingEndsWhetherOrNotItReads() {
         for (String pattern : List.of("(.*a){30}b", "(|)".repeat(60) + "(?!)",
                 "(^{2000000000}){2000000000}b"))

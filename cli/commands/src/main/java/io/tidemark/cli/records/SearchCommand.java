@@ -1,8 +1,7 @@
 package io.tidemark.cli.records;
 
-import io.tidemark.cli.Converters;
 import com.google.protobuf.ByteString;
-import io.tidemark.common.admin.CommandException;
+import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.Progress;
 import io.tidemark.cli.cluster.ConnectingCommand;
@@ -10,9 +9,11 @@ import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.consume.DecodingOptions;
 import io.tidemark.cli.consume.DecodingPrinters;
 import io.tidemark.cli.consume.RecordPrinter;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.records.IntegerFormat;
 import io.tidemark.common.admin.records.SearchBounds;
 import io.tidemark.common.admin.records.SearchCursor;
 import io.tidemark.common.admin.records.SearchFilters;

@@ -2,10 +2,9 @@ package io.tidemark.broker.console.records;
 
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.records.IntegerFormat;
 import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.records.SearchFilters;
-import java.nio.ByteBuffer;
-import io.tidemark.common.admin.records.IntegerFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.stream.Stream;

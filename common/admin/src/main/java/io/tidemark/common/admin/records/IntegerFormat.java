@@ -30,7 +30,7 @@ public enum IntegerFormat {
     }
 
     /** Returns the decimal digits of an integer, and data of another size as it is. */
-    byte @Nullable [] toDigits(byte @Nullable [] data) {
+    public byte @Nullable [] toDigits(byte @Nullable [] data) {
         return data == null || data.length != size ? data
                 : new BigInteger(data).toString().getBytes(StandardCharsets.UTF_8);
     }

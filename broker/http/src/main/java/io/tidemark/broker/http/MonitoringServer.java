@@ -77,6 +77,7 @@ public final class MonitoringServer implements HttpConnection.Service {
     @Override
     public void onAccepted(SocketChannel channel, InetAddress client) {
         channel.config().setAllowHalfClosure(true);
+        channel.pipeline().addLast(new RequestLineFilter());
     }
 
     @Override

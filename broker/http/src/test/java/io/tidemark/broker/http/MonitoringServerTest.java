@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the responses, and that clients which are slow, silent or many do not keep others from theirs. */
 @Timeout(30)
@@ -290,6 +292,29 @@ class MonitoringServerTest {
 
         assertThat(client.read().body()).endsWith("tidemark_metrics_failed_sources 0\n");
         assertThat(client.isClosedByServer()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.1\r\nHost: a\r\n\n", "1.1\r\nHost: a\n\n", "1.0\n\n",
+        "1.1 \r\nHost: a\r\nHost: b\r\n\r\n"})
+    void aProbeThatIsWrittenWithEchoIsAnswered(String rest) throws IOException {
+        Socket probe = connect("");
+        probe.setTcpNoDelay(true);
+        for (byte each : ("GET /health/ready HTTP/" + rest).getBytes(StandardCharsets.US_ASCII))
+            probe.getOutputStream().write(each);
+
+        assertThat(probe.getInputStream().readAllBytes()).asString(StandardCharsets.UTF_8)
+                .startsWith("HTTP/1.1 200 OK");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.0\r\n", "1.0\r\n\n", "1.1\r\nHost: a\r\n"})
+    void aProbeMayEndItsHeadersByEndingItsOutput(String rest) throws IOException {
+        Socket probe = connect("GET /health/ready HTTP/" + rest);
+        probe.shutdownOutput();
+
+        assertThat(probe.getInputStream().readAllBytes()).asString(StandardCharsets.UTF_8)
+                .startsWith("HTTP/1.1 200 OK");
     }
 
     @Test

@@ -50,7 +50,7 @@ final class PlanProgress {
      * @param partitions the partitions as they were described afterwards; without those that were deleted
      */
     void observe(Set<TopicPartition> reassigning, Map<TopicPartition, TopicPartitionInfo> partitions) {
-        cancelled.addAll(moves.observe(move -> {
+        List<PlannedMove> replaced = moves.observe(move -> {
             TopicPartitionInfo partition = partitions.get(move.partition());
             if (partition == null)
                 return State.ABANDONED;
@@ -61,7 +61,11 @@ final class PlanProgress {
             else if (absences.merge(move.partition(), 1, Integer::sum) >= ABSENCES)
                 return State.REPLACED;
             return State.UNDER_WAY;
-        }).replaced());
+        }).replaced();
+        cancelled.addAll(replaced);
+        // The operator wants the plan to end, and a cancellation has also removed the throttle.
+        if (!replaced.isEmpty())
+            cancelled.addAll(moves.dropWaiting());
     }
 
     /** Whether a partition has its new replicas, and those that were added are in sync. */
@@ -70,7 +74,7 @@ final class PlanProgress {
                 && BrokerIdList.of(partition.isr()).containsAll(move.adding());
     }
 
-    /** The moves that somebody else has cancelled or replaced. */
+    /** The moves that somebody else has cancelled or replaced, and those that did not start because of that. */
     List<PlannedMove> cancelled() {
         return List.copyOf(cancelled);
     }

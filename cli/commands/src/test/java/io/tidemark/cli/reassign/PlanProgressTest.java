@@ -83,4 +83,16 @@ class PlanProgressTest {
         assertThat(progress.moves().isEnded()).isTrue();
         assertThat(progress.cancelled()).containsExactly(move);
     }
+
+    @Test
+    void aCancellationAlsoEndsTheMovesThatHaveNotStarted() {
+        List<PlannedMove> moves = List.of(move(0, List.of(1), List.of(2)), move(1, List.of(1), List.of(2)));
+        PlanProgress progress = new PlanProgress(moves, List.of(), 1, 1);
+        progress.moves().start(_ -> true);
+        for (int i = 0; i < PlanProgress.ABSENCES; i++)
+            progress.observe(Set.of(), described(0, List.of(1), List.of(1)));
+
+        assertThat(progress.moves().start(_ -> true)).isEmpty();
+        assertThat(progress.cancelled()).isEqualTo(moves);
+    }
 }

@@ -47,10 +47,16 @@ public final class MoveExecutor<M extends ReplicaMove> {
         this.maxLargeCopies = maxLargeCopies;
     }
 
-    /** Replaces the moves that have not started. */
+    /** Adds moves to those that wait. */
     public void plan(Collection<M> moves) {
-        waiting.clear();
         moves.stream().sorted(Comparator.comparing(ReplicaMove::isCopy)).forEach(waiting::add);
+    }
+
+    /** Removes and returns the moves that have not started. */
+    public List<M> dropWaiting() {
+        List<M> dropped = List.copyOf(waiting);
+        waiting.clear();
+        return dropped;
     }
 
     /** Follows a move that somebody else has started. It counts for the limits. */

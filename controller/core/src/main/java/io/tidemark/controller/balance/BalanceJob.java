@@ -197,12 +197,12 @@ final class BalanceJob {
     private List<Move> move(Observation now, Phase.Moving plan, Ended<Move> ended) {
         moved += ended.done().size();
         if (!ended.replaced().isEmpty())
-            giveUp(now, "a manual reassignment has cancelled or replaced the move of "
+            giveUp("a manual reassignment has cancelled or replaced the move of "
                     + ended.replaced().getFirst() + ", or a broker has no room for it");
         else if (!now.settings().isEnabled())
-            giveUp(now, "it is disabled");
+            giveUp("it is disabled");
         else if (underWay.waiting() > 0 && ofOthers(now) > 0)
-            giveUp(now, "a manual reassignment is in progress");
+            giveUp("a manual reassignment is in progress");
         List<Move> starts = start(now);
         if (underWay.isEmpty() && underWay.waiting() == 0) {
             LOG.info("Automatic balance: moved {} of {} partitions in {} s", moved, plan.planned(),
@@ -213,10 +213,10 @@ final class BalanceJob {
         return starts;
     }
 
-    private void giveUp(Observation now, String why) {
+    private void giveUp(String why) {
         if (underWay.waiting() > 0)
             LOG.info("Automatic balance: skipping {} more moves, since {}", underWay.waiting(), why);
-        underWay.plan(List.of(), now.image());
+        underWay.dropWaiting();
     }
 
     private List<Move> start(Observation now) {

@@ -57,7 +57,10 @@ final class MovesUnderWay {
         return started.containsKey(partition);
     }
 
-    /** Replaces the moves that have not started. */
+    void dropWaiting() {
+        executor.dropWaiting();
+    }
+
     void plan(List<BalanceMove> planned, ClusterImage image) {
         List<Move> moves = new ArrayList<>();
         for (BalanceMove each : planned) {

@@ -278,6 +278,19 @@ class AdoptionTest {
     }
 
     @Test
+    void aDamagedSegmentIsRefusedOnceKafkaHasFlushedIt() throws Exception {
+        setSegment(0, batch(0, 4), batch(1, 4).limit(65));
+        setSegment(10, batch(10, 4));
+        Path recoveryPoints = ORDERS.resolveSibling("recovery-point-offset-checkpoint");
+        one.write(recoveryPoints, "0\n1\norders 0 9\n");
+        one.adoption().check();
+
+        one.write(recoveryPoints, "0\n1\norders 0 10\n");
+        assertRefused(one.adoption()::check, "is damaged from offset 1 to 9");
+        assertRefused(() -> one.adoption().prepare(reports), "is damaged from offset 1 to 9");
+    }
+
+    @Test
     void restoredSegmentsWithoutLaterRecordsAreRefused() throws Exception {
         one.setRecords(57, 10);
         one.write(ORDERS.resolve("leader-epoch-checkpoint"), "0\n1\n4 10\n");

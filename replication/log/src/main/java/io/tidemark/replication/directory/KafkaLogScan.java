@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads all batch headers of one of Kafka's logs, and finds those that Kafka serves but a node would take for damage.
- * Bytes that are no batch at all end the scan of their segment: they are a write in progress, or damage that Kafka cannot
- * serve either. Only reads; blocks; not thread-safe.
+ * Bytes that are no batch at all are damage only in a segment that Kafka has closed and flushed. Elsewhere they are a
+ * write in progress, or one that a recovery will cut off. Only reads; blocks; not thread-safe.
  */
 final class KafkaLogScan {
     /** The smallest length of a message in the formats 0 and 1. */
@@ -32,14 +32,16 @@ final class KafkaLogScan {
 
     private final Disk disk;
     private final Path log;
+    private final long recoveryPoint;
     private final ByteBuffer window;
     private final List<EpochRun> runs = new ArrayList<>();
     private long next;
     private boolean isCompacted;
 
-    KafkaLogScan(Disk disk, Path log, ByteBuffer window) {
+    KafkaLogScan(Disk disk, Path log, long recoveryPoint, ByteBuffer window) {
         this.disk = disk;
         this.log = log;
+        this.recoveryPoint = recoveryPoint;
         this.window = window;
     }
 
@@ -59,7 +61,7 @@ final class KafkaLogScan {
         for (var segment : segments.entrySet()) {
             try (DiskFile file = disk.open(segment.getValue(), Disk.Mode.READ)) {
                 isCompacted |= file.size() == 0 && segment.getKey() < segments.lastKey();
-                String problem = scan(segment.getKey(), file);
+                String problem = scan(segment.getKey(), segments.higherKey(segment.getKey()), file);
                 if (problem != null)
                     return log + problem;
                 onSegment.accept(file.size());
@@ -75,7 +77,9 @@ final class KafkaLogScan {
                 .orElse(null);
     }
 
-    private @Nullable String scan(long baseOffset, DiskFile file) throws IOException {
+    /** @param endOffset the base offset of the next segment; null for the last one */
+    private @Nullable String scan(long baseOffset, @Nullable Long endOffset, DiskFile file)
+            throws IOException {
         if (baseOffset < next)
             return " has segments that overlap at offset " + baseOffset + RESTORED;
         next = baseOffset;
@@ -89,9 +93,15 @@ final class KafkaLogScan {
             isCompacted |= batch.baseOffset() > next || batch.recordCount() <= batch.lastOffsetDelta();
             next = batch.nextOffset();
         }
-        return isOldFormat(file, scanner.position(),
-                size) ? " has records in a format from before Kafka 0.11 at offset "
-                        + next + ": delete them, or copy them to a new topic." : null;
+        if (isOldFormat(file, scanner.position(), size))
+            return " has records in a format from before Kafka 0.11 at offset " + next
+                    + ": delete them, or copy them to a new topic.";
+        if (scanner.position() < size && endOffset != null && next < endOffset && endOffset <= recoveryPoint)
+            return " is damaged from offset " + next + " to " + (endOffset - 1)
+                    + ": let Kafka copy this replica again from an intact one, delete the records below offset "
+                    + endOffset
+                    + " and wait until Kafka has removed their segments, or copy the rest to a new topic.";
+        return null;
     }
 
     /** Returns false if the epoch is less than an earlier one. */

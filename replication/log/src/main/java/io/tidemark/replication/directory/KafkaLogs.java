@@ -70,11 +70,13 @@ public final class KafkaLogs {
         List<String> problems = new ArrayList<>();
         List<PartitionDirectoryName> names = directories(PartitionDirectoryName.Role.LOG);
         ByteBuffer headers = ByteBuffer.allocate(HEADER_WINDOW_BYTES);
+        Map<TopicPartition, Long> flushed = recoveryPoints();
         long[] bytes = {0};
         for (int i = 0; i < names.size(); i++) {
             Path log = path.resolve(names.get(i).toString());
             String place = "log " + (i + 1) + " of " + names.size() + " in " + path;
-            KafkaLogScan scan = new KafkaLogScan(disk, log, headers);
+            KafkaLogScan scan = new KafkaLogScan(disk, log,
+                    flushed.getOrDefault(names.get(i).topicPartition(), 0L), headers);
             try {
                 Optional.ofNullable(scan.findProblem(size -> {
                     if ((bytes[0] + size) / stepBytes > bytes[0] / stepBytes)
@@ -113,8 +115,7 @@ public final class KafkaLogs {
     /** Returns the ends, sorted by the logs' names. After an unclean shutdown it reads all that was not flushed. */
     public List<End> ends() throws IOException, CorruptStateFileException {
         boolean wasClean = CleanShutdownMarker.read(disk, path) != null;
-        Map<TopicPartition, Long> flushed = OffsetCheckpoint.readOrEmpty(disk,
-                path.resolve(OffsetCheckpoint.RECOVERY_POINTS));
+        Map<TopicPartition, Long> flushed = recoveryPoints();
         Map<TopicPartition, Long> cleaned = OffsetCheckpoint.readOrEmpty(disk,
                 path.resolve(OffsetCheckpoint.CLEANED_OFFSETS));
         List<End> ends = new ArrayList<>();
@@ -133,6 +134,10 @@ public final class KafkaLogs {
                     LeaderEpochs.read(disk, log).epochFor(end - 1), end));
         }
         return ends;
+    }
+
+    private Map<TopicPartition, Long> recoveryPoints() throws IOException {
+        return OffsetCheckpoint.readOrEmpty(disk, path.resolve(OffsetCheckpoint.RECOVERY_POINTS));
     }
 
     /** A recovery takes a gap between unflushed segments for a lost write, and would delete the later ones. */

@@ -3,6 +3,7 @@ package io.tidemark.replication.partition;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.isr.IsrTracker;
+import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.replica.LocalReplica;
@@ -242,10 +243,21 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         if (local.writes().isBlocked() || local.log().isOffline() || !isr.advanceHighWatermark())
             return false;
         long highWatermark = local.log().highWatermark();
+        trimCopyBelow(highWatermark);
         gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
         produces.complete(highWatermark);
         fetches.wake();
         return true;
+    }
+
+    /** A copy's first batch may contain records that its source has deleted. They go before a consumer can read them. */
+    private void trimCopyBelow(long highWatermark) {
+        Mirroring mirroring = registration().mirroring();
+        if (mirroring == null || !mirroring.isReadOnly())
+            return;
+        long start = Math.min(mirroring.bounds().getLogStartOffset(), highWatermark);
+        if (start > local.log().logStartOffset())
+            trimBelow(start);
     }
 
     // ---- reading

@@ -97,6 +97,15 @@ class MirroredLeaderTest {
     }
 
     @Test
+    void recordsThatTheSourceHasDeletedWithinItsFirstBatchAreNeverCommittedAsReadable() {
+        it.lead(EPOCH + 1, new Mirroring(true, 1, NO_BOUNDS.toBuilder().setLogStartOffset(2).build()));
+        copy(MemoryRecords.withRecords(0, Compression.NONE, 0, record(), record(), record()).buffer());
+        it.followerFetches(2, 3, EPOCH + 1);
+        it.followerFetches(3, 3, EPOCH + 1);
+        assertThat(List.of(it.log.logStartOffset(), it.log.highWatermark())).containsExactly(2L, 3L);
+    }
+
+    @Test
     void aTruncationIsAgreedWhenAllReplicasInSyncHaveFetched() {
         copy(plain(0, 3), plain(1, 3));
         it.lead(EPOCH + 1, new Mirroring(true, 1, NO_BOUNDS.toBuilder().setTruncationOffset(1).build()));

@@ -59,6 +59,7 @@ final class ModelSource implements SourceConnector {
         int partitions = 1;
         int replicas = 1;
         long retentionMs = 1_000;
+        String cleanupPolicy = "delete";
         long end = 1_000;
 
         /** The first offset of the open transaction of producer 1 in partition 0; -1 if there is none. */
@@ -202,8 +203,9 @@ final class ModelSource implements SourceConnector {
         return new DescribeConfigsResponseData().setResults(request.resources().stream()
                 .map(each -> new DescribeConfigsResponseData.DescribeConfigsResult()
                         .setResourceName(each.resourceName())
-                        .setConfigs(List.of(config("cleanup.policy", "delete"),
-                                config("retention.ms", "" + topic(each.resourceName()).retentionMs))))
+                        .setConfigs(
+                                List.of(config("cleanup.policy", topic(each.resourceName()).cleanupPolicy),
+                                        config("retention.ms", "" + topic(each.resourceName()).retentionMs))))
                 .toList());
     }
 

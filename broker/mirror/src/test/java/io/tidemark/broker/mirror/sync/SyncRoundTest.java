@@ -2,6 +2,7 @@ package io.tidemark.broker.mirror.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.MirrorChange;
@@ -132,6 +133,33 @@ class SyncRoundTest {
         source.hasUnstableOffsets = true;
         source.create(Topic.GROUP_METADATA_TOPIC_NAME).openAt = 4;
         assertThat(blocking()).singleElement().asString().contains("--topic __consumer_offsets");
+    }
+
+    @Test
+    void aCopyThatIsOrWasCompactedBlocksWhileItsLeaderCannotVerifyIt() {
+        source.topic("own").cleanupPolicy = "compact";
+        assertThat(blocking()).isEmpty();
+        for (String topic : List.of("own", "shared"))
+            world.downgrade(world.topic(topic).partitions().get(0).leader());
+        for (String policy : List.of("compact", "delete")) {
+            source.topic("own").cleanupPolicy = policy;
+            assertThat(blocking()).singleElement().asString().startsWith("topic own")
+                    .contains("cannot verify");
+        }
+    }
+
+    @Test
+    void aCheckReportsAReplicationFactorThatDoesNotFit() {
+        source.create("new");
+        MirrorChanged.Builder mirror = world.worker.mirror().toBuilder();
+        assertThat(blockingInCheck(mirror.setReplicationFactor(SyncWorld.BROKERS))).isEmpty();
+        assertThat(blockingInCheck(mirror.setReplicationFactor(SyncWorld.BROKERS + 1))).singleElement()
+                .matches(each -> each.getMessage().contains("--replicas"));
+    }
+
+    private List<MirrorFinding> blockingInCheck(MirrorChanged.Builder mirror) {
+        return SyncRound.check(world.here, world.admin(mirror.build())).getFindingsList().stream()
+                .filter(MirrorFinding::getBlocking).toList();
     }
 
     @Test

@@ -160,6 +160,14 @@ final class SyncWorld implements OwnCluster.OwnCoordinators {
         commit(List.of(Events.topic(id, topic), Events.created(Events.partition(id, 0, config.nodeId()))));
     }
 
+    /** Registers a broker again, as release 1.0.0 does. */
+    void downgrade(int broker) {
+        long epoch = 100 + image.endOffset();
+        commit(List.of(Events.record().setBrokerRegistered(
+                Events.registration(broker, epoch).clearFeatures().addAllFeatures(KnownFeatures.ALL)).build(),
+                Events.unfenced(broker, epoch)));
+    }
+
     TopicImage topic(String name) {
         return Objects.requireNonNull(image.topics().topic(name), name);
     }

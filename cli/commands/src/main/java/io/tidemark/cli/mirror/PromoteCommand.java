@@ -58,10 +58,14 @@ final class PromoteCommand extends MirrorChangeCommand {
         PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet, limit,
                 finding -> acceptsFindings || (acceptsMembers && finding.isOfMembers()));
         List<PromotionObstacle> obstacles = survey(wait);
+        boolean isBlocked = obstacles.stream().anyMatch(PromotionObstacle::isLasting);
         if (dryRun) {
             print(wait);
-            return obstacles.stream().anyMatch(PromotionObstacle::isLasting) ? 1 : 0;
+            return isBlocked ? 1 : 0;
         }
+        requireNoDifference(wait.view());
+        if (isBlocked)
+            note("Fix what is blocked before you stop the clients, or the promotion may not finish.");
         try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             wait.await(reason -> progress.update("Waiting: " + reason));
         }
@@ -91,6 +95,16 @@ final class PromoteCommand extends MirrorChangeCommand {
                     .forEach(each -> MirrorOutput.print(each, err()));
         warnOfDeletedRecords(wait);
         return obstacles;
+    }
+
+    /** Waiting would tell the operator to stop the clients, although the topics must first be copied again. */
+    private void requireNoDifference(MirrorView view) throws CommandException {
+        List<String> differing = view.partitions().stream().filter(CopiedPartition::isDifferent)
+                .map(each -> each.id().topic()).distinct().toList();
+        if (!differing.isEmpty())
+            throw new CommandException(
+                    "Nothing was promoted, since a copy differs from its source; run: tidemark mirror recopy %s --topics '%s'"
+                            .formatted(name, NamePattern.of(differing)));
     }
 
     private MirrorView confirm(MirrorClient mirrors) throws CommandException {

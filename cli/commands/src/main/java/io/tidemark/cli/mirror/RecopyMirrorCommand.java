@@ -8,6 +8,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorRecopy;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -38,9 +39,10 @@ final class RecopyMirrorCommand extends MirrorChangeCommand {
                     "No read-only topic matches '%s'; 'tidemark mirror status %s' lists them"
                             .formatted(topics.pattern(), name));
         requireOriginals(view, names, mirrors.sourceEnds(name, topics.pattern()));
+        requireFreeNames(mirrors, view);
         out().println((dryRun || !isSure ? "This would copy again: " : "Copying again: ")
                 + String.join(", ", names));
-        note("Records that only this cluster has are lost, and all groups get the source's offsets in these topics."
+        note("Records that only this cluster has are lost, and groups lose their offsets in these topics; those that the mirror copies get the source's."
                 + " Stop the groups that read them here, and save their offsets with 'tidemark groups export'.");
         if (dryRun)
             return 0;
@@ -59,6 +61,16 @@ final class RecopyMirrorCommand extends MirrorChangeCommand {
                         view.readOnlyTopics().stream().map(each -> each.getState().getTopicId()).toList())));
         // Afterwards the new topics count in the lag, and a promotion includes them.
         mirrors.synchronize(name, topics.pattern());
+    }
+
+    /** The controllers refuse this too, but a dry run does not reach them. */
+    private static void requireFreeNames(MirrorClient mirrors, MirrorView view) throws CommandException {
+        Set<String> existing = mirrors.transport().topicNames();
+        for (String each : view.movedTopics()) {
+            if (existing.contains(each) && !view.readOnlyNames().contains(each))
+                throw new CommandException("Nothing was deleted: the topic '" + each
+                        + "' was created here after its promotion; delete it first, or leave it out");
+        }
     }
 
     /** A copy is deleted only if the source has just shown a topic that will replace it. */

@@ -7,6 +7,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.mirror.MirrorClient;
 import io.tidemark.common.admin.mirror.ScriptedBrokers;
 import io.tidemark.common.mirror.CopyState;
+import io.tidemark.common.mirror.CopyVerification;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorPromotion;
 import java.io.PrintWriter;
@@ -121,6 +122,24 @@ class PromoteCommandTest {
         };
         assertThat(promote("--dry-run")).isZero();
         assertThat(output.toString()).containsPattern("notice +acl: Not copied");
+    }
+
+    @Test
+    void aCopyThatDiffersEndsThePromotionBeforeTheClientsAreStopped() {
+        brokers.first.addFindings(FINDING.toBuilder().setKind("copy")).getPartitionsBuilder(0)
+                .getVerificationBuilder().setResult(CopyVerification.Result.DIFFERENT);
+        assertThatThrownBy(() -> promote("--yes --accept-findings"))
+                .hasMessageContainingAll("Nothing was promoted", "mirror recopy old --topics 'orders'");
+        assertThat(output.toString()).doesNotContain("Waiting");
+        assertThat(brokers.promotions).isEmpty();
+    }
+
+    @Test
+    void aBlockedPromotionAdvisesToKeepTheClientsRunning() {
+        brokers.second.addFindings(FINDING);
+        assertThatThrownBy(() -> promote("--yes")).hasMessageContaining("Nothing was promoted");
+        assertThat(output.toString()).containsSubsequence("Blocked", "before you stop the clients",
+                "Waiting");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.tidemark.common.mirror.MirrorDescription;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -60,6 +61,16 @@ class VerifyAndRecopyTest {
                 each -> each.getPartitionsBuilder(0).getVerificationBuilder().setResult(Result.EQUAL));
         assertThat(run(new VerifyMirrorCommand(), "old --wait 0s")).isOne();
         assertThat(output.toString()).contains("0 of 2", "comparison continues", "upgrade all nodes");
+    }
+
+    @Test
+    void aDryRunOfRecopyRefusesANameThatWasTakenAfterThePromotion() throws Exception {
+        List.of(brokers.first, brokers.second)
+                .forEach(each -> each.clearTopics().clearPartitions().addMovedTopics("orders"));
+        assertThatThrownBy(() -> run(new RecopyMirrorCommand(), "old --topics orders --dry-run"))
+                .hasMessageContaining("created here after its promotion");
+        brokers.topicNames = Set.of();
+        assertThat(run(new RecopyMirrorCommand(), "old --topics orders --dry-run")).isZero();
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.tidemark.common.admin.health.MirrorFindings;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
+import io.tidemark.common.mirror.CopyVerification;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
@@ -29,6 +30,12 @@ public record CopiedPartition(TopicPartition id, MirroredTopicChanged topic,
 
     public boolean isBeingVerified() {
         return progress.filter(each -> each.getVerification().getRunning()).isPresent();
+    }
+
+    boolean isDifferent() {
+        return progress
+                .filter(each -> each.getVerification().getResult() == CopyVerification.Result.DIFFERENT)
+                .isPresent();
     }
 
     String problem() {

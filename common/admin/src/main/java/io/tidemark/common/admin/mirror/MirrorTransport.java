@@ -25,6 +25,8 @@ public interface MirrorTransport {
     /** Returns the epochs in which the leaders serve these partitions. */
     Map<TopicPartition, Integer> leaderEpochs(Set<TopicPartition> partitions) throws CommandException;
 
+    Set<String> topicNames() throws CommandException;
+
     long monotonicMs();
 
     void pause(long ms) throws CommandException;
@@ -50,6 +52,11 @@ public interface MirrorTransport {
             return cluster.await(cluster.admin().listOffsets(ends).all()).entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey,
                             each -> each.getValue().leaderEpoch().orElse(-1)));
+        }
+
+        @Override
+        public Set<String> topicNames() throws CommandException {
+            return cluster.topicNames(false);
         }
 
         @Override

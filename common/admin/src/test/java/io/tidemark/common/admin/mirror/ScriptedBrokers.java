@@ -41,6 +41,7 @@ public final class ScriptedBrokers implements MirrorTransport {
     public final List<MirrorPromotion> promotions = new ArrayList<>();
     public final List<MirrorRecopy> recopies = new ArrayList<>();
     public Consumer<MirrorRequest> beforeRequest = _ -> {};
+    public Set<String> topicNames = Set.of("orders");
     public boolean isSecondDown;
     public long nextEpochAtMs;
     private long nowMs;
@@ -98,6 +99,11 @@ public final class ScriptedBrokers implements MirrorTransport {
     public Map<TopicPartition, Integer> leaderEpochs(Set<TopicPartition> partitions) {
         return partitions.stream()
                 .collect(Collectors.toMap(each -> each, _ -> nowMs < nextEpochAtMs ? 0 : 1));
+    }
+
+    @Override
+    public Set<String> topicNames() {
+        return topicNames;
     }
 
     @Override

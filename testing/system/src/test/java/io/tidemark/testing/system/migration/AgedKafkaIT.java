@@ -45,11 +45,15 @@ class AgedKafkaIT {
     /** Longer than the {@code delete.retention.ms} of any topic. */
     private static final int TOMBSTONES_MS = 4_000;
 
-    private static final String SETTINGS = TidemarkCluster.FEW_PARTITIONS + """
+    /** Only for Kafka's nodes. The adopted ones run on their defaults. */
+    private static final String KAFKA_TIMEOUTS = """
             controller.quorum.election.timeout.ms=2000
             controller.quorum.fetch.timeout.ms=3000
             broker.heartbeat.interval.ms=500
             broker.session.timeout.ms=5000
+            """;
+
+    private static final String SETTINGS = TidemarkCluster.FEW_PARTITIONS + KAFKA_TIMEOUTS + """
             auto.create.topics.enable=false
             auto.leader.rebalance.enable=false
             replica.fetch.backoff.ms=100
@@ -167,6 +171,7 @@ class AgedKafkaIT {
                     nodes.stream().map(node -> kafka.logDirectory(node).getParent()).toList())) {
                 page.run(Step.CHECK);
                 stopKafka();
+                removeKafkaTimeouts();
                 page.adopt();
                 page.start();
                 progress("adopted");
@@ -195,6 +200,14 @@ class AgedKafkaIT {
             for (int node : nodes)
                 DirectoryTree.copy(kafka.logDirectory(node), home.resolve("before-adoption/" + node));
             progress("Kafka has stopped, " + orderly + " nodes in order");
+        }
+
+        private void removeKafkaTimeouts() throws Exception {
+            for (int node : nodes) {
+                Path file = kafka.logDirectory(node).resolveSibling("server.properties");
+                assertThat(file).content().contains(KAFKA_TIMEOUTS);
+                Files.writeString(file, Files.readString(file).replace(KAFKA_TIMEOUTS, ""));
+            }
         }
 
         private void compareAdopted(ClusterControls controls) throws Exception {

@@ -94,6 +94,8 @@ record ClusterControls(ServerCluster cluster, Admin admin) {
     void leadAllOn(int leader) throws Exception {
         List<Integer> replicas = new ArrayList<>(cluster.nodes());
         Collections.swap(replicas, 0, replicas.indexOf(leader));
+        // Kafka would still remove the replicas that a running reassignment removes.
+        eventually(() -> assertThat(admin.listPartitionReassignments().reassignments().get()).hasSize(0));
         eventually(() -> reassign(PARTITIONS, replicas).get());
         eventually(() -> {
             elect(PARTITIONS).get();

@@ -32,7 +32,7 @@ public record CopiedPartition(TopicPartition id, MirroredTopicChanged topic,
         return progress.filter(each -> each.getVerification().getRunning()).isPresent();
     }
 
-    boolean isDifferent() {
+    public boolean isDifferent() {
         return progress
                 .filter(each -> each.getVerification().getResult() == CopyVerification.Result.DIFFERENT)
                 .isPresent();

@@ -10,14 +10,20 @@ import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.ClusterStatus;
 import io.tidemark.broker.status.InitialCatchUp;
 import io.tidemark.broker.status.OwnStatus;
-import io.tidemark.broker.status.ResourceStatus;
 import io.tidemark.broker.status.TierStatuses;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.DamagedReplica;
+import io.tidemark.common.status.LogDirectoryDisk;
+import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.replication.directory.LogDirectory;
+import io.tidemark.replication.space.DiskStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -88,16 +94,43 @@ final class StatusService implements BrokerService {
     }
 
     private void listDamage(OperationCall<List<String>> call) {
-        ResourceStatus.addDamage(call.result(), replicas.damaged(), call.arguments());
+        Set<String> wanted = Set.copyOf(call.arguments());
+        List<DamagedReplica> found = replicas.damaged().sinceMs().entrySet().stream()
+                .filter(each -> wanted.isEmpty() || wanted.contains(each.getKey().topic()))
+                .map(each -> DamagedReplica.newBuilder().setTopic(each.getKey().topic())
+                        .setPartition(each.getKey().partition()).setSinceMs(each.getValue()).build())
+                .sorted(Comparator.comparing(DamagedReplica::getTopic)
+                        .thenComparingInt(DamagedReplica::getPartition))
+                .toList();
+        call.result().setDamagedReplicaCount(found.size())
+                .addAllDamagedReplicas(
+                        found.subList(0, Math.min(found.size(), NodeStatusApi.MAX_PARTITIONS)));
         call.complete();
     }
 
+    /** Describes the automatic balance, the disks as they were last looked up, and the certificates that expire soon. */
     private void describeResources(OperationCall<?> call) {
-        call.result().setAutomaticBalance(replicas.loadReporter().status());
-        ResourceStatus.addDisks(call.result(), context.store().directories());
-        ResourceStatus.addCertificates(call.result(), context.tls().expiries(),
-                context.environment().clock().wallMs());
+        NodeStatusResponse.Builder result = call.result()
+                .setAutomaticBalance(replicas.loadReporter().status());
+        for (LogDirectory each : context.store().directories()) {
+            DiskStatus status = each.space().status();
+            if (status != null && each.failure() == null)
+                result.addDisks(describe(each.path().toString(), status));
+        }
+        long nowMs = context.environment().clock().wallMs();
+        context.tls().expiries().stream().filter(each -> each.isNear(nowMs))
+                .forEach(each -> result.addExpiringCertificatesBuilder().setListener(each.listener())
+                        .setSubject(each.subject()).setExpiresInMs(each.expiresAtMs() - nowMs));
         call.complete();
+    }
+
+    private static LogDirectoryDisk describe(String directory, DiskStatus status) {
+        LogDirectoryDisk.Builder disk = LogDirectoryDisk.newBuilder().setDirectory(directory)
+                .setTotalBytes(status.totalBytes()).setFreeBytes(status.freeBytes())
+                .setReserveBytes(status.reserveBytes()).setFull(status.isFull());
+        if (status.fullInMs() != DiskStatus.NEVER)
+            disk.setFullInMs(status.fullInMs());
+        return disk.build();
     }
 
     private void listPlacements(OperationCall<?> call) {

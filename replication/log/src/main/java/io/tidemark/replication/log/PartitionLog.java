@@ -337,12 +337,6 @@ public final class PartitionLog {
         return new RecordBatch().wrap(header.flip(), 0);
     }
 
-    /** Returns when the segment with the last offset was modified; the current time if it has no batch. */
-    public long lastAppendMs() {
-        int last = Math.max(0, parts.segments().floor(logEndOffset() - 1));
-        return availability.onDisk(parts.segments().get(last).timestamps()::modifiedMs);
-    }
-
     /** Returns the aborted transactions with records from {@code offset} up to {@code upTo} (KIP-98); may block. */
     public List<AbortedTransaction> abortedTransactions(long offset, long upTo) {
         return availability.onDisk(() -> parts.aborted().collect(offset, upTo));

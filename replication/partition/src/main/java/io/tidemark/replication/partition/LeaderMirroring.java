@@ -92,9 +92,4 @@ public final class LeaderMirroring {
     public @Nullable RecordBatch lastBatch() {
         return role.<@Nullable RecordBatch>serve(_ -> log().lastBatchHeader(), _ -> null);
     }
-
-    /** Returns the wall-clock time of the last append, by the files; {@code nowMs} if they have no batch. */
-    public long lastAppendMs(long nowMs) {
-        return role.serve(_ -> log().lastAppendMs(), _ -> nowMs);
-    }
 }

@@ -19,6 +19,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.kafka.common.config.SslConfigs;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
 record TlsContexts(SslContext server, SslContext client, StoreCertificates certificates) {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContexts.class);
     private static final boolean HAS_BORINGSSL = hasBoringSsl();
+    private static final List<String> BORINGSSL_TLS_13_SUITES = List.of("TLS_AES_128_GCM_SHA256",
+            "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
     private static boolean hasBoringSsl() {
         if (!OpenSsl.isAvailable())
@@ -53,20 +56,20 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
             throws GeneralSecurityException, SSLException {
         StoreCertificates certificates = StoreCertificates.of(keys, trusted);
         boolean needsJava = needsJava(settings, certificates, peers);
-        // The keys of clients are not known in advance; those of other nodes are taken to be like this node's.
+        // BoringSSL cannot check P-521 and Ed25519 keys. The keys of clients are not known in advance; those of other
+        // nodes are taken to be like this node's.
         boolean checksClients = peers != ListenerPeers.NODES && settings.clientAuth() != ClientAuth.NONE;
         SslProvider inbound = needsJava || checksClients ? SslProvider.JDK : SslProvider.OPENSSL;
         SslProvider outbound = needsJava ? SslProvider.JDK : SslProvider.OPENSSL;
         KeyManagerFactory plain = keyManagers(settings, keys);
         KeyManagerFactory keyManagers = needsJava ? plain : new OpenSslCachingX509KeyManagerFactory(plain);
         TrustManagerFactory trustManagers = trustManagers(settings, trusted);
-        SslContext server = configured(SslContextBuilder.forServer(checksClients ? plain : keyManagers),
-                settings,
-                inbound).trustManager(trustManagers).clientAuth(settings.clientAuth()).build();
+        SslContextBuilder accepting = SslContextBuilder.forServer(checksClients ? plain : keyManagers);
+        SslContext server = trusting(configured(accepting, settings, inbound), trustManagers)
+                .clientAuth(settings.clientAuth()).build();
         String identification = settings.text(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
-        SslContext client = configured(SslContextBuilder.forClient().keyManager(keyManagers), settings,
-                outbound)
-                .trustManager(trustManagers)
+        SslContextBuilder connecting = SslContextBuilder.forClient().keyManager(keyManagers);
+        SslContext client = trusting(configured(connecting, settings, outbound), trustManagers)
                 .endpointIdentificationAlgorithm(identification.isEmpty() ? null : identification).build();
         return new TlsContexts(server, client, certificates);
     }
@@ -76,8 +79,10 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
      * cipher suites of TLS 1.3.)
      */
     private static boolean needsJava(TlsSettings settings, StoreCertificates certificates,
-            ListenerPeers peers) {
-        return !HAS_BORINGSSL || !settings.text(SslConfigs.SSL_PROVIDER_CONFIG).isEmpty()
+            ListenerPeers peers) throws GeneralSecurityException {
+        return !HAS_BORINGSSL
+                || !List.of(enabledInJava().getCipherSuites()).containsAll(BORINGSSL_TLS_13_SUITES)
+                || !settings.text(SslConfigs.SSL_PROVIDER_CONFIG).isEmpty()
                 || !settings.text(SslConfigs.SSL_SECURE_RANDOM_IMPLEMENTATION_CONFIG).isEmpty()
                 || !settings.list(SslConfigs.SSL_CIPHER_SUITES_CONFIG).isEmpty()
                 || !StoreCertificates.suitBoringSsl(certificates.own())
@@ -106,6 +111,13 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
         return trustManagers;
     }
 
+    /** Java's trust manager checks the peers of both engines. Each engine adapts another provider's basic one itself. */
+    private static SslContextBuilder trusting(SslContextBuilder builder, TrustManagerFactory factory) {
+        TrustManager[] managers = factory.getTrustManagers();
+        return managers.length > 0 && managers[0] instanceof X509ExtendedTrustManager manager
+                ? builder.trustManager(new ResumptionCheck(manager)) : builder.trustManager(factory);
+    }
+
     /** The versions and cipher suites that Java enables, without those in {@code jdk.tls.disabledAlgorithms}. */
     private static SSLParameters enabledInJava() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
@@ -116,9 +128,8 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
     /** Those of Netty's suites that have forward secrecy, and that Java enables. TLS 1.3 has only such suites. */
     private static String[] defaultSuites(List<String> ofNetty, SSLParameters java) {
         List<String> enabled = List.of(java.getCipherSuites());
-        return ofNetty.stream()
-                .filter(suite -> !suite.contains("_WITH_")
-                        || (suite.contains("DHE_") && enabled.contains(suite)))
+        return ofNetty.stream().filter(enabled::contains)
+                .filter(suite -> !suite.contains("_WITH_") || suite.contains("DHE_"))
                 .toArray(String[]::new);
     }
 

@@ -86,6 +86,9 @@ final class ListenerSecurity {
             handler.setHandshakeTimeoutMillis(HANDSHAKE_MS);
             channel.pipeline().addLast(handler);
         }
+        // Otherwise each TLS record gets a buffer of its own, and a piece takes two writes to the socket.
+        handler.setWrapDataSize(WaitingResponses.PIECE_BYTES);
+        channel.config().setAllocator(new TlsAllocator(channel.alloc()));
         channel.pipeline().addLast(new ClientHandshake(connection, handler, this, counters));
     }
 

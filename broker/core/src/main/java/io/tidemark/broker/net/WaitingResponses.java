@@ -21,8 +21,11 @@ import java.util.Deque;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel, which is handled.
 final class WaitingResponses {
-    /** The most bytes that are read and encrypted at once, which take the shard less than 100 microseconds. */
-    static final int PIECE_BYTES = 128 << 10;
+    /**
+     * The most bytes that are read and encrypted at once, which take the shard less than 100 microseconds. With the
+     * headers and tags of their TLS records they fit a pooled buffer of 128 KiB.
+     */
+    static final int PIECE_BYTES = 127 << 10;
 
     /** The most bytes of one sendfile, and of one load. */
     private static final int FILE_PIECE_BYTES = 2 << 20;

@@ -78,12 +78,14 @@ class GatheredResponseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 100})
-    void recordsArriveUnchangedOverTls(int batches) throws Exception {
+    @CsvSource({"2, none, TLSv1.3", "100, none, TLSv1.3", "100, none, TLSv1.2", "2, requested, TLSv1.3",
+        "10, requested, TLSv1.3", "100, requested, TLSv1.3", "100, requested, TLSv1.2"})
+    void recordsArriveUnchangedWithBothTlsEngines(int batches, String clientAuth, String protocol)
+            throws Exception {
         TestAuthority authority = new TestAuthority("authority");
         try (StandaloneLog log = written(batches);
-                TestNetwork network = encrypted(authority);
-                RawClient client = new TlsClient(authority, null).connect(network.port())) {
+                TestNetwork network = encrypted(authority, clientAuth);
+                RawClient client = new TlsClient(authority, null).connect(network.port(), protocol)) {
             ByteBuffer expected = ByteBuffer.allocate(MAX_BYTES);
             LogRegion read = region(log);
             read.read(expected);
@@ -148,11 +150,12 @@ class GatheredResponseTest {
         }
     }
 
-    @Test
-    void aClientThatReadsSlowlyOverTlsCostsLittleMemory() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "requested"})
+    void aClientThatReadsSlowlyOverTlsCostsLittleMemory(String clientAuth) throws Exception {
         TestAuthority authority = new TestAuthority("authority");
         try (StandaloneLog log = written(100);
-                TestNetwork network = encrypted(authority);
+                TestNetwork network = encrypted(authority, clientAuth);
                 RawClient client = new TlsClient(authority, null).connect(network.port())) {
             client.send(fetch(0));
             LogRegion[] regions = Stream.generate(() -> region(log)).limit(50).toArray(LogRegion[]::new);
@@ -241,8 +244,14 @@ class GatheredResponseTest {
     }
 
     private TestNetwork encrypted(TestAuthority authority) throws IOException {
+        return encrypted(authority, "none");
+    }
+
+    /** @param clientAuth {@code none} selects BoringSSL, and other values Java's engine */
+    private TestNetwork encrypted(TestAuthority authority, String clientAuth) throws IOException {
         return TestNetwork.encrypted(new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000), authority
-                .settings(Files.createDirectories(directory.resolve("tls")), authority.issue("CN=node")));
+                .settings(Files.createDirectories(directory.resolve("tls")), authority.issue("CN=node"))
+                + "ssl.client.auth=" + clientAuth);
     }
 
     @Test

@@ -83,6 +83,8 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <kafka.version>4.4.0</kafka.version>
+    <!-- The one that kafka-clients asks for. -->
+    <zstd.version>1.5.7-17</zstd.version>
     <!-- Newer than kafka-clients and protobuf-java-util ask for: they parse untrusted input. -->
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>

@@ -154,14 +154,19 @@ public final class RecordChecks {
         ByteBuffer records = batch.records();
         CompressionType codec = codec();
         if (codec == CompressionType.NONE) {
-            readAll(new RecordScanner(records));
+            readAll(new RecordScanner(records, maxRecordBytes()));
             return;
         }
         if (!CompressionHeaderCheck.isPlausible(codec, records))
             throw new IOException("the data does not match the codec");
         BatchMemory.requireForCodec(batch);
+        ByteBuffer decompressed = DirectDecompression.decompress(codec, records);
+        if (decompressed != null) {
+            readAll(new RecordScanner(decompressed, maxRecordBytes()));
+            return;
+        }
         DecompressionBuffers decompressionBuffers = DecompressionBuffers.ofThread();
-        try (InputStream in = decompressing(codec, records, decompressionBuffers.buffers())) {
+        try (InputStream in = decompressing(codec, batch.records(), decompressionBuffers.buffers())) {
             readAll(new RecordScanner(in, decompressionBuffers.window(), maxRecordBytes(),
                     maxUnpackedBytes(batch.sizeInBytes())));
         }
@@ -176,6 +181,8 @@ public final class RecordChecks {
 
     /** Returns the maximum record size. Earlier releases cannot compact larger records. */
     private long maxRecordBytes() {
+        if (batch.codec() == CompressionType.NONE.id)
+            return Long.MAX_VALUE;
         return rules.keysNeeded() ? Math.min(rules.maxRecordBytes(), RecordRules.MAX_UNPACKED_BYTES)
                 : rules.maxRecordBytes();
     }
@@ -189,11 +196,19 @@ public final class RecordChecks {
         int count = batch.recordCount();
         long baseMs = batch.baseTimestamp();
         scanner.setObserver(observer);
-        for (int i = 0; i < count; i++) {
-            scanner.next(i);
-            areOffsetsSequential &= scanner.offsetDelta() == i;
-            checkRecord(i, scanner.hasKey(), baseMs + scanner.timestampDelta());
+        TypicalRecords typical = new TypicalRecords(baseMs, oldestMs(), newestMs(), rules.keysNeeded(),
+                maxRecordBytes(), observer);
+        int index = 0;
+        while (true) {
+            if (!setsLogAppendTime())
+                index = scanner.skipTypical(typical, index, count);
+            if (index == count)
+                break;
+            scanner.next(index);
+            areOffsetsSequential &= scanner.offsetDelta() == index;
+            checkRecord(index++, scanner.hasKey(), baseMs + scanner.timestampDelta());
         }
+        maxTimestampMs = Math.max(maxTimestampMs, typical.maxTimestampMs());
         if (!scanner.isAtEnd())
             throw new IOException("there are more records than the " + count + " declared");
         if (isRebuilt() && scanner.bytes() > RecordRules.MAX_UNPACKED_BYTES)
@@ -206,11 +221,11 @@ public final class RecordChecks {
         if (rules.keysNeeded() && !hasKey)
             refuse(index, Errors.INVALID_RECORD,
                     () -> "A compacted topic does not accept records without a key.");
-        if (acceptance.logAppendTime()) {
-            if (batch.isLogAppendTime())
-                refuse(index, Errors.INVALID_TIMESTAMP,
-                        () -> "A producer must not set the timestamp type LogAppendTime.");
-        } else if (isTimestampBad(timestampMs)) {
+        if (setsLogAppendTime()) {
+            refuse(index, Errors.INVALID_TIMESTAMP,
+                    () -> "A producer must not set the timestamp type LogAppendTime.");
+        } else if (timestampMs != RecordBatch.NO_TIMESTAMP
+                && (timestampMs < oldestMs() || timestampMs > newestMs())) {
             refuse(index, Errors.INVALID_TIMESTAMP,
                     () -> "The timestamp %d is more than %d ms before or %d ms after the broker's time, %d."
                             .formatted(timestampMs, acceptance.timestampBeforeMaxMs(),
@@ -218,13 +233,20 @@ public final class RecordChecks {
         }
     }
 
-    private boolean isTimestampBad(long timestampMs) {
-        if (timestampMs == RecordBatch.NO_TIMESTAMP)
-            return false;
+    /** Returns whether the producer has set a timestamp type that only the broker may set for this topic. */
+    private boolean setsLogAppendTime() {
+        return acceptance.logAppendTime() && batch.isLogAppendTime();
+    }
+
+    private long oldestMs() {
+        boolean isUnbounded = acceptance.logAppendTime()
+                || acceptance.timestampBeforeMaxMs() == Long.MAX_VALUE;
+        return isUnbounded ? Long.MIN_VALUE : nowMs - acceptance.timestampBeforeMaxMs();
+    }
+
+    private long newestMs() {
         long newest = nowMs + acceptance.timestampAfterMaxMs();
-        boolean isTooNew = newest >= nowMs && timestampMs > newest;
-        return isTooNew || (acceptance.timestampBeforeMaxMs() < Long.MAX_VALUE
-                && timestampMs < nowMs - acceptance.timestampBeforeMaxMs());
+        return acceptance.logAppendTime() || newest < nowMs ? Long.MAX_VALUE : newest;
     }
 
     private void refuse(int index, Errors error, Supplier<String> why) {

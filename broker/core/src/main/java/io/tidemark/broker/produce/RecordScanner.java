@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * costs no memory, and the number of bytes read is bounded. Each record is parsed up to its last header, since a
  * consumer cannot skip a record with inconsistent lengths. Not thread-safe.
  *
- * <p>Every produced record passes through here, so this parser works in place on a buffer and allocates nothing. Code
+ * <p>Every produced batch passes through here, so this parser works in place on a buffer and allocates nothing. Code
  * that needs keys or values uses {@link io.tidemark.replication.record.RecordInput}, which reads a stream.
  *
  * <pre>
@@ -35,12 +35,6 @@ final class RecordScanner {
     private static final int MAX_LONG_BITS = 70;
     private static final int NULL_LENGTH = -1;
 
-    /** A record without key, value and headers. */
-    private static final int MIN_RECORD_BYTES = 6;
-
-    /** The most bytes of a {@linkplain #shortNumber short number}. */
-    private static final int SHORT_BYTES = 3;
-
     private final ByteBuffer window;
     private final @Nullable InputStream in;
     private final long maxRecordBytes;
@@ -55,8 +49,8 @@ final class RecordScanner {
     private @Nullable FieldObserver observer;
 
     /** Reads uncompressed records, from the buffer's position to its limit. */
-    RecordScanner(ByteBuffer records) {
-        this(records, null, Long.MAX_VALUE, Long.MAX_VALUE);
+    RecordScanner(ByteBuffer records, long maxRecordBytes) {
+        this(records, null, maxRecordBytes, Long.MAX_VALUE);
     }
 
     /**
@@ -82,6 +76,11 @@ final class RecordScanner {
         this.observer = observer;
     }
 
+    /** Skips the typical records in the window, and returns the index of the next record; see {@link TypicalRecords#skip}. */
+    int skipTypical(TypicalRecords typical, int from, int count) {
+        return typical.skip(window, from, count);
+    }
+
     /**
      * Reads the next record.
      *
@@ -89,8 +88,6 @@ final class RecordScanner {
      * @throws IOException if there is none, or it is malformed
      */
     void next(int index) throws IOException {
-        if (readFast())
-            return;
         long length = varint();
         if (length < 1)
             throw new IOException("record " + index + " declares a length of " + length + " bytes");
@@ -108,69 +105,6 @@ final class RecordScanner {
             throw new IOException("record " + index + " has a length that does not match its fields");
         if (observer != null)
             observer.endRecord();
-    }
-
-    /**
-     * Reads a typical record on a fast path: the window contains it and a few more bytes, its numbers are short, and
-     * it has no headers. For any other record, and for a malformed one, nothing is consumed and the result is false.
-     * With records of 100 bytes this takes a fraction of the time of the general path.
-     */
-    private boolean readFast() {
-        int start = window.position();
-        int last = window.limit() - SHORT_BYTES;
-        int length = start > last ? -1 : shortNumber(start);
-        int at = start + (length & SHORT_BYTES);
-        int end = at + value(length);
-        if (length < 0 || end - at < MIN_RECORD_BYTES || end - at > maxRecordBytes || end > last)
-            return false;
-        int timestamp = shortNumber(at + 1);
-        at += 1 + (timestamp & SHORT_BYTES);
-        int offset = shortNumber(at);
-        at += offset & SHORT_BYTES;
-        int key = at > end ? -1 : shortNumber(at);
-        at += (key & SHORT_BYTES) + Math.max(0, value(key));
-        int content = at > end ? -1 : shortNumber(at);
-        at += (content & SHORT_BYTES) + Math.max(0, value(content));
-        boolean isWhole = at == end - 1 && window.get(at) == 0;
-        if (!isWhole || (timestamp | offset | key | content) < 0
-                || Math.min(value(key), value(content)) < NULL_LENGTH)
-            return false;
-        timestampDelta = value(timestamp);
-        offsetDelta = value(offset);
-        hasKey = value(key) != NULL_LENGTH;
-        window.position(end);
-        showFast(key, content);
-        return true;
-    }
-
-    /** Shows the record that the fast path has just read, given the lengths of its fields as short numbers. */
-    private void showFast(int key, int content) {
-        if (observer == null)
-            return;
-        int valueAt = window.position() - 1 - Math.max(0, value(content));
-        observer.field(Kind.KEY, window, valueAt - (content & SHORT_BYTES) - value(key), value(key));
-        observer.field(Kind.VALUE, window, valueAt, value(content));
-        observer.endRecord();
-    }
-
-    /**
-     * Reads a varint of up to three bytes and returns it with its byte count in the lowest two bits, or -1 if it is
-     * longer.
-     */
-    private int shortNumber(int at) {
-        byte first = window.get(at);
-        if (first >= 0)
-            return first << 2 | 1;
-        byte second = window.get(at + 1);
-        if (second >= 0)
-            return ((first & 0x7f) | (second << 7)) << 2 | 2;
-        byte third = window.get(at + 2);
-        return third < 0 ? -1 : ((first & 0x7f) | ((second & 0x7f) << 7) | (third << 14)) << 2 | 3;
-    }
-
-    private static int value(int shortNumber) {
-        int value = shortNumber >>> 2;
-        return (value >>> 1) ^ -(value & 1);
     }
 
     private void skipHeaders(int index, long end) throws IOException {

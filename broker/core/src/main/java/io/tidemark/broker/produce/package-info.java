@@ -10,9 +10,9 @@
  * header could delay the deletion of a segment, and unreadable records would block every consumer.
  *
  * <p><b>Threads.</b> All functions here depend only on their arguments and are safe on any thread; each thread has
- * its own buffers for decompression ({@code DecompressionBuffers}). Decompression runs on the partition's shard; its size
- * is bounded by {@link io.tidemark.replication.log.LogConfig.RecordRules#MAX_UNPACKED_BYTES} or a multiple of the
- * batch's size.
+ * its own buffers for decompression ({@code DirectDecompression}, and {@code DecompressionBuffers} for streams).
+ * Decompression runs on the partition's shard; its size is bounded by
+ * {@link io.tidemark.replication.log.LogConfig.RecordRules#MAX_UNPACKED_BYTES} or a multiple of the batch's size.
  */
 @NullMarked
 package io.tidemark.broker.produce;

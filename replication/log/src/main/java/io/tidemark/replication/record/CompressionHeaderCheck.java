@@ -1,7 +1,7 @@
 package io.tidemark.replication.record;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.util.function.LongBinaryOperator;
 import org.apache.kafka.common.record.internal.CompressionType;
 
 /**
@@ -15,7 +15,7 @@ public final class CompressionHeaderCheck {
 
     /** The header of snappy-java's stream format: 0x82, SNAPPY, 0; two version numbers follow. */
     private static final long SNAPPY_STREAM = 0x82534E4150505900L;
-    private static final int SNAPPY_STREAM_HEADER_BYTES = 16;
+    public static final int SNAPPY_STREAM_HEADER_BYTES = 16;
 
     /** The maximum compression ratio of snappy: three bytes copy 64 at most. */
     private static final long SNAPPY_MAX_RATIO = 22;
@@ -37,7 +37,7 @@ public final class CompressionHeaderCheck {
     }
 
     private static int littleEndian(ByteBuffer bytes) {
-        return bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN).getInt(bytes.position());
+        return Integer.reverseBytes(bytes.getInt(bytes.position()));
     }
 
     /**
@@ -45,22 +45,35 @@ public final class CompressionHeaderCheck {
      * has no magic bytes.
      */
     static long largestSnappyBlock(ByteBuffer bytes) {
-        boolean isStream = bytes.remaining() >= SNAPPY_STREAM_HEADER_BYTES
+        return reduceSnappyLengths(bytes, Math::max);
+    }
+
+    /** Returns the uncompressed length that plausible snappy data declares. */
+    public static long snappyLength(ByteBuffer bytes) {
+        return reduceSnappyLengths(bytes, Long::sum);
+    }
+
+    /** Returns whether snappy data is a stream of blocks, and not a single raw block. */
+    public static boolean isSnappyStream(ByteBuffer bytes) {
+        return bytes.remaining() >= SNAPPY_STREAM_HEADER_BYTES
                 && bytes.getLong(bytes.position()) == SNAPPY_STREAM;
-        if (!isStream)
+    }
+
+    private static long reduceSnappyLengths(ByteBuffer bytes, LongBinaryOperator reduce) {
+        if (!isSnappyStream(bytes))
             return blockLength(bytes, bytes.position(), bytes.remaining());
         int at = bytes.position() + SNAPPY_STREAM_HEADER_BYTES;
-        long largest = 0;
+        long result = 0;
         while (bytes.limit() - at >= Integer.BYTES) {
             int size = bytes.getInt(at);
             at += Integer.BYTES;
             long length = size > bytes.limit() - at ? IMPLAUSIBLE : blockLength(bytes, at, size);
             if (length == IMPLAUSIBLE)
                 return IMPLAUSIBLE;
-            largest = Math.max(largest, length);
+            result = reduce.applyAsLong(result, length);
             at += size;
         }
-        return at == bytes.limit() ? largest : IMPLAUSIBLE;
+        return at == bytes.limit() ? result : IMPLAUSIBLE;
     }
 
     /** Returns the uncompressed length of a block, a varint at its start, if it is possible for its size. */

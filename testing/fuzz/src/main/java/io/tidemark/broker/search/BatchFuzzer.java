@@ -33,13 +33,16 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 /**
  * A producer's batch: if a leader accepts it, Kafka's consumer and our two other readers find the same records in it.
  * The length and the checksum are repaired first. The input has the records either compressed, which tests the
- * decompression, or before their compression, which tests the parser behind it.
+ * decompression, or before their compression, which tests the parser behind it. The result must be the same in
+ * direct memory, where decompression takes its fast path.
  */
 public final class BatchFuzzer implements FuzzTarget {
     private static final List<CompressionType> CODECS = List.of(CompressionType.values());
     private static final long NOW_MS = 1_800_000_000_000L;
     private static final int CRC_AT = 17;
     private static final int ATTRIBUTES_AT = 21;
+
+    private final ByteBuffer request = ByteBuffer.allocateDirect(1 << 20);
 
     @Override
     public List<byte[]> validInputs() {
@@ -68,8 +71,11 @@ public final class BatchFuzzer implements FuzzTarget {
         if (!(BatchFrame.find(sent,
                 ApiKeys.PRODUCE.latestVersion()) instanceof BatchValidation.Valid(ByteBuffer found)))
             return false;
+        ByteBuffer direct = request.clear().put(found.duplicate()).flip();
         RecordChecks checks = RecordChecks.read(found, config, NOW_MS, null);
-        if (!checks.havePassed() || !(checks.finish() instanceof BatchValidation.Valid(ByteBuffer stored)))
+        BatchValidation result = checks.finish();
+        assertThat(RecordChecks.check(direct, config, NOW_MS)).isEqualTo(result);
+        if (!checks.havePassed() || !(result instanceof BatchValidation.Valid(ByteBuffer stored)))
             return false;
         check(stored);
         return true;

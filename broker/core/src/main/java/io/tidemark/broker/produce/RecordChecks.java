@@ -7,6 +7,7 @@ import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.BatchRewrite;
 import io.tidemark.replication.record.CompressionHeaderCheck;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.SnappyLibrary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -160,6 +161,7 @@ public final class RecordChecks {
         if (!CompressionHeaderCheck.isPlausible(codec, records))
             throw new IOException("the data does not match the codec");
         BatchMemory.requireForCodec(batch);
+        SnappyLibrary.requireFor(codec.id);
         ByteBuffer decompressed = DirectDecompression.decompress(codec, records);
         if (decompressed != null) {
             readAll(new RecordScanner(decompressed, maxRecordBytes()));
@@ -273,6 +275,7 @@ public final class RecordChecks {
     private BatchValidation rebuilt() throws IOException {
         Compression wanted = rules.compression();
         Compression codec = wanted == null ? Compression.of(codec()).build() : wanted;
+        SnappyLibrary.requireFor(codec.type().id);
         ByteBuffer rebuilt = BatchRewrite.recompressed(batch, codec, acceptance.maxMessageBytes(),
                 DecompressionBuffers.ofThread().buffers());
         if (rebuilt != null)

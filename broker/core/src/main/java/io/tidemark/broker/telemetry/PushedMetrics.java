@@ -2,6 +2,7 @@ package io.tidemark.broker.telemetry;
 
 import io.tidemark.broker.telemetry.PushedValue.SeriesKey;
 import io.tidemark.replication.record.CompressionHeaderCheck;
+import io.tidemark.replication.record.SnappyLibrary;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,7 @@ final class PushedMetrics {
             throws InvalidProtocolBufferException {
         if (!CompressionHeaderCheck.isPlausible(compression, payload))
             throw new KafkaException("The metrics are not compressed with " + compression);
+        SnappyLibrary.requireFor(compression.id);
         ByteBuffer unpacked = compression == CompressionType.NONE ? payload.duplicate()
                 : ClientTelemetryUtils.decompress(payload.duplicate(), compression, maxBytes);
         PushedMetrics metrics = new PushedMetrics(maxValues);

@@ -5,6 +5,7 @@ import io.tidemark.common.status.ScanMatch;
 import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.CompressionHeaderCheck;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.SnappyLibrary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.BufferUnderflowException;
@@ -56,6 +57,7 @@ final class BatchCursor {
         if (!CompressionHeaderCheck.isPlausible(codec, records))
             throw new IOException("the batch cannot be decompressed");
         BatchMemory.requireForCodec(batch);
+        SnappyLibrary.requireFor(codec.id);
         try (InputStream in = Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC,
                 buffers)) {
             records = ByteBuffer.wrap(in.readNBytes(maxBytes));

@@ -43,6 +43,7 @@ public final class RecordInput implements Closeable {
 
     RecordInput(RecordBatch batch, BufferSupplier buffers) {
         BatchMemory.requireForCodec(batch);
+        SnappyLibrary.requireFor(batch.codec());
         this.batch = batch;
         ByteBuffer records = batch.records();
         CompressionType codec = CompressionType.forId(batch.codec());

@@ -170,6 +170,4 @@ public final class BallastDisk extends ForwardingDisk {
             completeStep(() -> file.overwrite(source, position + source.position() - start));
         }
     }
-
-    // ---- other operations
 }

@@ -147,13 +147,17 @@ final class LogDirectories {
     }
 
     void checkpoint() {
-        for (LogDirectory directory : all()) checkpoint(directory);
+        for (LogDirectory directory : all()) tryWrite(directory, directory::checkpointIfRoom);
         deleteOutdatedEpoch();
     }
 
     static void checkpoint(LogDirectory directory) {
+        tryWrite(directory, directory::checkpoint);
+    }
+
+    private static void tryWrite(LogDirectory directory, LogDirectory.CheckpointWrite write) {
         try {
-            directory.checkpoint();
+            write.run();
         } catch (IOException e) {
             LOG.error("Failed to write the checkpoints in {}: {}", directory.path(), e.toString());
         }

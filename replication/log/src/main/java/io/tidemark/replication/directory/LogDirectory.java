@@ -282,11 +282,18 @@ public final class LogDirectory implements AutoCloseable {
      * Writes the log start offsets, recovery points, high watermarks and compacted offsets that have changed. Blocks.
      */
     public void checkpoint() throws IOException {
-        write(() -> {
-            lost.write(); // first, since the old checkpoints are the only other evidence of a loss
-            checkpoints.write();
-            newLogs.clear();
-        });
+        write(this::writeCheckpoints);
+    }
+
+    private void writeCheckpoints() throws IOException {
+        lost.write(); // first, since the old checkpoints are the only other evidence of a loss
+        checkpoints.write();
+        newLogs.clear();
+    }
+
+    /** As {@link #checkpoint}, but does nothing if the disk is full. Blocks. */
+    void checkpointIfRoom() throws IOException {
+        writeIfRoom(this::writeCheckpoints);
     }
 
     /** As {@link #checkpoint}, for the lost logs only. Blocks. */
@@ -294,9 +301,9 @@ public final class LogDirectory implements AutoCloseable {
         write(lost::write);
     }
 
-    /** As {@link #checkpoint}, for the log start offsets only. Blocks. */
+    /** As {@link #checkpointIfRoom}, for the log start offsets only. Blocks. */
     void checkpointLogStarts() throws IOException {
-        write(checkpoints::writeLogStarts);
+        writeIfRoom(checkpoints::writeLogStarts);
     }
 
     /** Syncs log start offsets to disk on request. */
@@ -305,8 +312,21 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /** A write of checkpoints. */
-    private interface CheckpointWrite {
+    interface CheckpointWrite {
         void run() throws IOException;
+    }
+
+    /** For writes that are tried again. A checkpoint is replaced atomically, so a lack of space damages nothing. */
+    private void writeIfRoom(CheckpointWrite action) throws IOException {
+        write(() -> {
+            try {
+                action.run();
+            } catch (IOException e) {
+                if (!Disk.lackedSpace(e))
+                    throw e;
+                LOG.debug("Postponed the checkpoints in {}: {}", path, e.toString());
+            }
+        });
     }
 
     private void write(CheckpointWrite action) throws IOException {

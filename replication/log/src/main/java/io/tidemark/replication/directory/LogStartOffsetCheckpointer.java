@@ -29,7 +29,7 @@ public final class LogStartOffsetCheckpointer {
      *
      * @param io the executor that writes them
      * @param whenTried called on any thread; {@link PartitionLog#durableLogStartOffset} shows whether the write
-     *     succeeded, or the directory is offline, or {@code io} has rejected the write
+     *     succeeded, or the disk is full or offline, or {@code io} has rejected the write
      */
     public void checkpoint(Executor io, Runnable whenTried) {
         pending.add(whenTried);

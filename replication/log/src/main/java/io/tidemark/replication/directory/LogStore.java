@@ -375,7 +375,7 @@ public final class LogStore implements AutoCloseable {
         return directories.isCheckpointed();
     }
 
-    /** Writes the checkpoints of all directories that have changed. A directory that fails goes offline. */
+    /** Writes the checkpoints of all directories that have changed and have room. One that fails goes offline. */
     public void checkpoint() {
         directories.checkpoint();
     }

@@ -51,6 +51,21 @@ class DeletedRecordsTest {
         it.run(() -> it.partition.fetch(new PartitionFetch(reader, fetchOffset, 1, 1, 100), true).release());
     }
 
+    /** A deletion frees space only a moment after its checkpoint is first tried. */
+    @Test
+    void deletionOnADiskWithoutAByteIsAcknowledgedOnceThereIsRoom() {
+        leadAlone();
+        write(2);
+        it.disk.faults().limitBytes(Path.of("/data"), 0);
+        it.run(() -> it.partition.deleteRecords(1, 60_000, (error, low) -> results.add(error + " " + low)));
+        it.passMs(100);
+        assertThat(results).isEmpty();
+
+        it.disk.faults().limitBytes(Path.of("/data"), Long.MAX_VALUE);
+        it.passMs(5_000);
+        assertThat(results).containsExactly("NONE 1");
+    }
+
     @Test
     void acknowledgedDeletionSurvivesAProcessCrash() {
         leadAlone();

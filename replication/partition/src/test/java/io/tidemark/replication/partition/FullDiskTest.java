@@ -57,6 +57,20 @@ class FullDiskTest {
     }
 
     @Test
+    void aPeriodicCheckpointWithoutRoomIsWrittenLater() {
+        it.lead(1, OneReplica.SELF);
+        it.produce(1);
+        leaveFree(0);
+        it.store.checkpoint();
+        assertThat(it.store.directories().getFirst().failure()).isNull();
+        assertThat(it.store.isCheckpointed()).isFalse();
+
+        leaveFree(2 * RESERVE);
+        it.store.checkpoint();
+        assertThat(it.store.isCheckpointed()).isTrue();
+    }
+
+    @Test
     void coordinatorsMayUseTheReserveButForTheLastQuarter() {
         it.lead(1, 1, 2, 3);
         leaveFree(RESERVE / 4);

@@ -90,6 +90,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
     }
 
     private final CoordinatorKind<M, S, R> kind;
+    private final ReplicaHost replicas;
     private final MetadataCache images;
     private final List<ShardCoordinators<M, S, R>> shards = new ArrayList<>();
 
@@ -102,6 +103,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
     public CoordinatorRuntime(CoordinatorKind<M, S, R> kind, ReplicaHost replicas, MetadataCache images,
             Clock clock, Executor io) {
         this.kind = kind;
+        this.replicas = replicas;
         this.images = images;
         CoordinatorMemory<S> memory = new CoordinatorMemory<>(kind.sizes(), this::replicasOn);
         for (ShardReplicas each : replicas.shards()) {
@@ -160,7 +162,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
     }
 
     private ShardCoordinators<M, S, R> ofPartition(int number) {
-        return shards.get(ReplicaHost.shardOf(new TopicPartition(kind.topic(), number), shards.size()));
+        return shards.get(replicas.indexOf(new TopicPartition(kind.topic(), number)));
     }
 
     /**

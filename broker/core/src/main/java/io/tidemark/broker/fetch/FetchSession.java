@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class FetchSession {
     /** The heap that an empty session uses, and what each partition adds on both shards, without its topic's name. */
     private static final int SESSION_BYTES = 1_000;
-    private static final int PARTITION_BYTES = 450;
+    private static final int PARTITION_BYTES = 470;
 
     /**
      * The result for one partition.
@@ -57,10 +57,13 @@ public final class FetchSession {
         }
     }
 
+    /** A partition gets another part when the broker gains its replica, and with that its shard. */
+    private record ResolvedPartition(TopicIdPartition id, ShardPart part) {}
+
     private final Shard shard;
     private final ReplicaHost replicas;
     private final TopicResolver topics;
-    private final Map<FetchKey, TopicIdPartition> resolved = new LinkedHashMap<>();
+    private final Map<FetchKey, ResolvedPartition> resolved = new LinkedHashMap<>();
     private final Map<TopicIdPartition, FetchKey> keys = new HashMap<>();
 
     /** Partitions that do not exist in the metadata, with the fetch to use once they do. */
@@ -96,13 +99,14 @@ public final class FetchSession {
 
     private void put(FetchKey key, TopicIdPartition partition, PartitionFetch fetch) {
         unresolved.remove(key);
-        TopicIdPartition before = resolved.get(key);
-        if (before != null && !before.equals(partition))
-            take(key);
         ShardPart part = parts.computeIfAbsent(replicas.of(partition.topicPartition()), ShardPart::new);
-        if (resolved.put(key, partition) == null)
+        ResolvedPartition now = new ResolvedPartition(partition, part);
+        if (!now.equals(resolved.get(key))) {
+            take(key);
+            resolved.put(key, now);
             part.size++;
-        keys.put(partition, key);
+            keys.put(partition, key);
+        }
         part.changes.add(() -> part.shardFetchSession.put(partition, fetch));
     }
 
@@ -115,13 +119,9 @@ public final class FetchSession {
     }
 
     private void take(FetchKey key) {
-        TopicIdPartition partition = resolved.remove(key);
-        if (partition == null)
+        if (!(resolved.remove(key) instanceof ResolvedPartition(TopicIdPartition partition, ShardPart part)))
             return;
         keys.remove(partition);
-        ShardPart part = parts.get(replicas.of(partition.topicPartition()));
-        if (part == null)
-            return;
         part.size--;
         part.changes.add(() -> part.shardFetchSession.remove(partition));
     }

@@ -44,7 +44,7 @@ public final class NetworkMetrics implements MetricSource {
     @Override
     public void addTo(MetricPage page) throws InterruptedException {
         addConnections(page);
-        addIdle(page);
+        addShards(page);
         addRequests(page);
     }
 
@@ -64,13 +64,22 @@ public final class NetworkMetrics implements MetricSource {
                 .add(network.requestBytes());
     }
 
+    private void addShards(MetricPage page) throws InterruptedException {
+        long usedNanos = 0;
+        for (EventLoopShard shard : shards) {
+            long nanos = ShardSlices.<EventLoopShard, Long>read(shard, () -> List.of(shard),
+                    (_, rows) -> rows.add(EventLoopShard.cpuNanos(Thread.currentThread()))).getFirst();
+            page.counter("tidemark_shard_cpu_seconds_total", "CPU time of a shard's thread.", "shard")
+                    .add(nanos / (double) TimeUnit.SECONDS.toNanos(1), shard.toString());
+            usedNanos += nanos;
+        }
+        page.counter("tidemark_shard_handovers_total", "Tasks that the shards have got from other threads.")
+                .add(shards.stream().mapToLong(EventLoopShard::handovers).sum());
+        addIdle(page, usedNanos);
+    }
+
     /** Adds the part of the time in which the shards have nothing to do. They serve connections and requests alike. */
-    private void addIdle(MetricPage page) throws InterruptedException {
-        long used = 0;
-        for (EventLoopShard shard : shards)
-            used += ShardSlices.<EventLoopShard, Long>read(shard, () -> List.of(shard),
-                    (_, rows) -> rows.add(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime()))
-                    .getFirst();
+    private void addIdle(MetricPage page, long used) {
         long nowNanos = clock.monotonicNanos();
         RecentValues.Timed<Long> before = cpuNanos.exchange(nowNanos, used);
         double busySeconds = (used - before.value()) / (double) TimeUnit.SECONDS.toNanos(1);

@@ -1,6 +1,7 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.CompactionKeys;
@@ -63,13 +64,13 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaHost {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaHost.class);
 
-    /** The golden ratio's fraction of 2^32, whose multiples spread consecutive numbers evenly. */
-    private static final int GOLDEN_RATIO = 0x9E3779B9;
+    
 
     /**
      * The dependencies of the host.
      *
      * @param shards the shards that own the partitions
+     * @param placement which of them owns a partition; the store gives each log the environment of that shard
      * @param store the open log store
      * @param io threads that may block
      * @param cache the newest metadata
@@ -79,7 +80,8 @@ public final class ReplicaHost {
      * @param damages receives which replicas are damaged
      * @param extension adds to the context of a shard, by its index
      */
-    public record Dependencies(NodeConfig node, List<? extends Shard> shards, LogStore store, Executor io,
+    public record Dependencies(NodeConfig node, List<? extends Shard> shards, ShardPlacement placement,
+            LogStore store, Executor io,
             Clock clock,
             FaultHandler faults, MetadataCache cache, IntFunction<FetchSchedule> fetches,
             AlterPartitionSender.ControllerChannel proposals, IntFunction<RepairSource> repairs,
@@ -97,6 +99,8 @@ public final class ReplicaHost {
     private final @Nullable CleanerConfig cleanings;
     private final BackgroundCopyThrottle scrubs;
     private final List<ShardReplicas> shards = new ArrayList<>();
+    private final PlacementUpdates placements;
+    private final PreferredDirectories preferred;
     private final ReplicationThrottles throttles;
     private final SlowBrokers slowBrokers;
     private final AtomicBoolean isCheckpointing = new AtomicBoolean();
@@ -111,6 +115,7 @@ public final class ReplicaHost {
         this.dependencies = dependencies;
         brokerId = dependencies.node().nodeId();
         queues = new LogQueues(dependencies.store());
+        preferred = new PreferredDirectories(dependencies.shards().size());
         moves = new BackgroundCopyThrottle(
                 dependencies.node().get(ReplicationKeys.NUM_REPLICA_ALTER_LOG_DIRS_THREADS)
                         .orElse(dependencies.node().logDirs().size()),
@@ -128,6 +133,7 @@ public final class ReplicaHost {
                         dependencies.node().get(ReplicationKeys.REPLICATION_QUOTA_WINDOW_SIZE_SECONDS)));
         for (int i = 0; i < dependencies.shards().size(); i++)
             shards.add(onShard(i));
+        placements = new PlacementUpdates(brokerId, dependencies.placement(), shards);
     }
 
     /** Returns the limits of all compactions, or null if compaction is disabled. */
@@ -167,7 +173,7 @@ public final class ReplicaHost {
         return new ShardReplicas(dependencies.store(), queues, context,
                 new ShardPartitions(context, dependencies.node().get(LogKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
                         cleanings, scrubs),
-                moves);
+                moves, preferred);
     }
 
     private ReplicationLimits limits() {
@@ -201,24 +207,14 @@ public final class ReplicaHost {
         return Math.max(quickLagMs, sessionMs + ControllerContact.TAKE_OVER_MS - quickLagMs);
     }
 
-    /** Returns the replicas of the shard that owns a partition. */
+    /** Returns the replicas of the shard that owns a partition. That changes when the broker gains or loses it. */
     public ShardReplicas of(TopicPartition partition) {
-        return shards.get(shardOf(partition, shards.size()));
+        return shards.get(indexOf(partition));
     }
 
-    /**
-     * Returns the index of the shard that owns a partition, given the number of shards. A topic's partitions are dealt
-     * to the shards in rounds, one to each. Each round begins at another shard: a broker may lead every third
-     * partition, and those would otherwise share a third of 3, 6 or 12 shards. Nothing that is stored depends on it.
-     */
-    public static int shardOf(TopicPartition partition, int shards) {
-        // Two shards alternate, which is best for the usual odd number of brokers.
-        if (shards <= 2)
-            return Math.floorMod(partition.hashCode(), shards);
-        int round = partition.partition() / shards;
-        long fraction = Integer.toUnsignedLong((Objects.hashCode(partition.topic()) + round) * GOLDEN_RATIO);
-        long first = (fraction * shards) >>> Integer.SIZE;
-        return Math.floorMod(first + partition.partition(), shards);
+    /** As {@link #of}, but returns the index in {@link #shards}. */
+    public int indexOf(TopicPartition partition) {
+        return dependencies.placement().shardOf(partition);
     }
 
     /** The replicas of each shard. */
@@ -253,6 +249,7 @@ public final class ReplicaHost {
 
     /** Applies a metadata delta. */
     public void onDelta(ClusterDelta delta) {
+        placements.onDelta(delta);
         dependencies.cache().set(delta.after());
         if (isAssigned && isImageCurrent())
             onChanges(delta);
@@ -276,6 +273,7 @@ public final class ReplicaHost {
         TopicsImage topics = dependencies.cache().get().topics();
         shards.forEach(
                 each -> each.shard().execute(() -> each.traffic().forget(id -> topics.topic(id) == null)));
+        topics.all().forEach(dependencies.placement()::add);
         topics.all().forEach(this::onConfig);
         reportStrays(dependencies.cache().get());
     }

@@ -86,7 +86,9 @@ public final class ShardReplicas {
     private final Map<TopicPartition, Slot> slots = new HashMap<>();
     private final ShardPartitions periodic;
     private final BackgroundCopyThrottle moves;
-    private final PreferredDirectories preferred = new PreferredDirectories();
+    private final PreferredDirectories preferred;
+    /** What to run when a partition's slot is removed. */
+    private final Map<TopicPartition, Runnable> onRelease = new HashMap<>();
     private final Map<String, LeadershipListener> watches = new HashMap<>();
 
     /** Counts the logs that are still in use after {@link #stop}; null before. */
@@ -99,7 +101,8 @@ public final class ShardReplicas {
      * @param moves limits the moves between log directories
      */
     ShardReplicas(LogStore store, LogQueues queues, ReplicaContext context, ShardPartitions periodic,
-            BackgroundCopyThrottle moves) {
+            BackgroundCopyThrottle moves, PreferredDirectories preferred) {
+        this.preferred = preferred;
         this.periodic = periodic;
         this.moves = moves;
         this.shard = context.shard();
@@ -257,7 +260,7 @@ public final class ShardReplicas {
                     slots.put(key, new Slot.Deleting(gone, null));
                 }
             }
-            case Slot.Failed _ -> slots.remove(key);
+            case Slot.Failed _ -> release(key);
             case Slot.Deleting deleting -> {
                 AssignedPartition next = deleting.next();
                 if (next != null && isSame(gone, next))
@@ -396,11 +399,28 @@ public final class ShardReplicas {
     }
 
     private void deleted(TopicPartition key) {
-        Slot slot = slots.remove(key);
+        if (stopping == null && slots.get(key) instanceof Slot.Deleting(_, AssignedPartition next)
+                && next != null)
+            open(next);
+        else
+            release(key);
         if (stopping != null)
             stopping.countDown();
-        else if (slot instanceof Slot.Deleting(_, AssignedPartition next) && next != null)
-            open(next);
+    }
+
+    /** Runs a task once this shard has no replica of that name, in any state. Replaces an earlier such task. */
+    void whenReleased(TopicPartition key, Runnable task) {
+        if (slots.containsKey(key))
+            onRelease.put(key, task);
+        else
+            task.run();
+    }
+
+    private void release(TopicPartition key) {
+        slots.remove(key);
+        Runnable task = onRelease.remove(key);
+        if (task != null)
+            task.run();
     }
 
     // ---- start and stop

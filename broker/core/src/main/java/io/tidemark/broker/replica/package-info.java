@@ -9,8 +9,8 @@
  *
  * <p><b>Threads.</b> A {@link io.tidemark.broker.replica.ShardReplicas} and its partitions are owned by one shard.
  * The host is called on the shard that replays the metadata, and schedules tasks on the others in the order of the
- * deltas. A partition's shard is a function of its topic name and number, so the partitions of a topic that is
- * deleted and created again are handled by the shard that is still deleting the old logs.
+ * deltas. A partition's name keeps its {@linkplain io.tidemark.broker.placement shard} until that has released the
+ * replica, so a topic that is deleted and created again is handled by the shards that are still deleting the old logs.
  *
  * <p><b>Stale metadata.</b> {@link io.tidemark.broker.replica.ControllerContact} tracks when the controllers last
  * answered; {@link io.tidemark.broker.replica.MetadataCache} tracks the partitions that this broker leads according to

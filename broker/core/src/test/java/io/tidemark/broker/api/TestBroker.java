@@ -15,6 +15,7 @@ import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.broker.replica.MetadataCache;
@@ -25,16 +26,19 @@ import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.common.port.SystemClock;
@@ -71,7 +75,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs broker 1 with real logs, one shard and a real listener; the test supplies its metadata. Broker 2 is
+ * Runs broker 1 with real logs, a real listener and by default one shard; the test supplies its metadata. Broker 2 is
  * registered, and does not run. It serves records and metadata; a {@link Feature} adds more.
  */
 public final class TestBroker implements AutoCloseable {
@@ -118,10 +122,10 @@ public final class TestBroker implements AutoCloseable {
     public volatile boolean areClientsBrokers = true;
     public final OpenRequests requests = new OpenRequests();
     private final FailingFaultHandler faults = new FailingFaultHandler();
-    private final ShardGroup shards = ShardGroup.start(1, faults);
+    private final ShardGroup shards;
     private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
     private final MemoryBudgets budgets;
-    private final LogEnvironment environment;
+    private final List<LogEnvironment> environments;
     private final ClientNetwork network;
     private final List<MetadataRecord> records = new ArrayList<>();
     private ClusterImage image = ClusterImage.EMPTY;
@@ -139,22 +143,24 @@ public final class TestBroker implements AutoCloseable {
         Path file = Files.write(root.resolve("server.properties"),
                 List.of("process.roles=broker", "node.id=1",
                         "listeners=PLAINTEXT://127.0.0.1:0", "controller.quorum.voters=9@127.0.0.1:9",
-                        "controller.listener.names=CONTROLLER", "fetch.max.bytes=" + MAX_FETCH_BYTES,
+                        "controller.listener.names=CONTROLLER", "num.shards=1", "fetch.max.bytes=" + MAX_FETCH_BYTES,
                         "max.incremental.fetch.session.cache.slots=" + FETCH_SLOTS,
                         "log.dirs=" + root.resolve("a") + "," + root.resolve("b"), String.join("\n", lines)));
         config = new ConfigLoader(OsDisk.INSTANCE, root).load(file).config();
         budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
         SeededRandomness random = new SeededRandomness(1);
-        environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
-                new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS,
-                new ProducerBudget(budgets.of(StateKind.PRODUCERS)));
+        shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), faults);
+        ShardPlacement placement = new ShardPlacement(SELF, shards.size(), _ -> 0);
+        ProducerBudget producers = new ProducerBudget(budgets.of(StateKind.PRODUCERS));
+        environments = shards.all().stream().map(_ -> new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
+                new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS, producers)).toList();
         store = LogStore.open(new LogStore.Setup(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
-                new FailingFaultHandler(), _ -> environment, _ -> LogConfig.DEFAULT, 1), config.logDirs(),
+                new FailingFaultHandler(), each -> environments.get(placement.shardOf(each)), _ -> LogConfig.DEFAULT, 1), config.logDirs(),
                 SELF,
                 "cluster");
         images = new MetadataCache(config, null);
         host = new ReplicaHost(
-                new ReplicaHost.Dependencies(config, shards.all(), store, io, SystemClock.INSTANCE,
+                new ReplicaHost.Dependencies(config, shards.all(), placement, store, io, SystemClock.INSTANCE,
                         new FailingFaultHandler(), images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
                         DamageListener.NONE, (context, _) -> context));
         network = new ClientNetwork(config, shards, SystemClock.INSTANCE,
@@ -255,8 +261,9 @@ public final class TestBroker implements AutoCloseable {
         apply(Events.topicDeleted(id));
         for (int i = 0; i < partitions; i++) {
             TopicIdPartition partition = new TopicIdPartition(id, i, name);
-            Waits.until(partition + " is gone", () -> onShard(
-                    () -> of(partition)
+            ShardReplicas owner = of(partition);
+            Waits.until(partition + " is gone", () -> on(owner.shard(),
+                    () -> owner
                             .find(partition) instanceof ShardReplicas.PartitionLookup.Unavailable));
         }
     }
@@ -296,7 +303,7 @@ public final class TestBroker implements AutoCloseable {
     }
 
     private void await(TopicIdPartition partition, boolean leads) throws InterruptedException {
-        Waits.until(partition + " is there", () -> onShard(
+        Waits.until(partition + " is there", () -> on(of(partition).shard(),
                 () -> of(partition).find(partition) instanceof ShardReplicas.PartitionLookup.Hosted hosted
                         && hosted.partition().isLeader() == leads));
     }
@@ -315,7 +322,7 @@ public final class TestBroker implements AutoCloseable {
     public void evict(String topic) {
         loads = onShard(() -> {
             Objects.requireNonNull(store.log(new TopicPartition(topic, 0))).closeFiles();
-            return new HeldLoads(environment, shards.shard(0), io);
+            return new HeldLoads(environments.getFirst(), shards.shard(0), io);
         });
     }
 
@@ -325,9 +332,18 @@ public final class TestBroker implements AutoCloseable {
     }
 
     private <T> T onShard(Supplier<T> task) {
+        return on(shards.shard(0), task);
+    }
+
+    private static <T> T on(Shard shard, Supplier<T> task) {
         CompletableFuture<T> done = new CompletableFuture<>();
-        shards.shard(0).execute(() -> done.complete(task.get()));
+        shard.execute(() -> done.complete(task.get()));
         return done.join();
+    }
+
+    /** Returns how many tasks the shards have got from other threads. */
+    public long handovers() {
+        return shards.all().stream().mapToLong(EventLoopShard::handovers).sum();
     }
 
     // ---- clients

@@ -3,6 +3,7 @@ package io.tidemark.broker.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -63,7 +64,7 @@ class PartitionMemoryTest {
                 "listeners=PLAINTEXT://broker:9092",
                 "controller.quorum.voters=9@controller:9093", "controller.listener.names=CONTROLLER");
         MetadataCache images = new MetadataCache(node, null);
-        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(shard), store,
+        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(shard), new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 1_000, 1), scheduler.clock(), faults, images, _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));
         memory = new PartitionMemory(node, images, host, budget);

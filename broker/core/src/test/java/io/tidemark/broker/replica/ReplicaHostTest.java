@@ -2,6 +2,7 @@ package io.tidemark.broker.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -55,7 +56,7 @@ class ReplicaHostTest {
                 "listeners=PLAINTEXT://broker:9092",
                 "controller.quorum.voters=9@controller:9093", "controller.listener.names=CONTROLLER");
         SimulatedProcess process = scheduler.process("broker");
-        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")), store,
+        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")), new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 10, 1), scheduler.clock(), faults,
                 new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000)), _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));

@@ -70,7 +70,7 @@ class ShardReplicasTest {
                 ReplicationLimits.DEFAULT, new ReplicationThrottles(scheduler.clock(), 1, 1));
         return new ShardReplicas(store, new LogQueues(store), context,
                 UnscrubbedPartitions.of(context, 300_000, null),
-                new BackgroundCopyThrottle(1, () -> Long.MAX_VALUE, 0));
+                new BackgroundCopyThrottle(1, () -> Long.MAX_VALUE, 0), new PreferredDirectories(1));
     }
 
     private static final class OnlyBroker implements ClusterMetadata {

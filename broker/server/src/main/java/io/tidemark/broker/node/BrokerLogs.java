@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
@@ -65,8 +66,7 @@ final class BrokerLogs {
 
     /** @param shards the shards that own the partitions */
     static LogStore open(NodeConfig config, NodeEnvironment environment, List<? extends Shard> shards,
-            MemoryBudgets budgets,
-            String clusterId)
+            ShardPlacement placement, MemoryBudgets budgets, String clusterId)
             throws NodeStartException {
         int maxOpen = maxOpenSegments(ProcessFiles.maxOpenFiles(),
                 budgets.of(StateKind.PARTITIONS).limitBytes(), shards.size());
@@ -79,7 +79,7 @@ final class BrokerLogs {
                 config.logDirs().getFirst());
         LogStore.Setup setup = new LogStore.Setup(disk, environment.clock(),
                 environment.randomness(), environment.faults(),
-                partition -> owners.get(ReplicaHost.shardOf(partition, owners.size())),
+                partition -> owners.get(placement.shardOf(partition)),
                 _ -> untilAssigned, StoredRecoverySetting.recoveryThreads(config, disk),
                 environment.stop());
         try {

@@ -13,6 +13,7 @@ import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.ConfigException;
@@ -180,12 +181,14 @@ final class BrokerNode {
         String clusterId = clusterId();
         handshake.clusterId(clusterId);
         BrokerPlugins plugins = BrokerPlugins.start(config, environment, clusterId, images);
-        LogStore opened = BrokerLogs.open(config, environment, shards.all(), budgets, clusterId);
+        ShardPlacement placement = new ShardPlacement(config.nodeId(), shards.size(),
+                index -> shards.shard(index).utilization());
+        LogStore opened = BrokerLogs.open(config, environment, shards.all(), placement, budgets, clusterId);
         store = opened;
         ControllerClient started = client(clusterId, opened);
         client = started;
         BrokerServices created = new BrokerServices(
-                new NodeContext(config, environment, shards, shard(), opened, io, lookups, images,
+                new NodeContext(config, environment, shards, placement, shard(), opened, io, lookups, images,
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started::forward),
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
@@ -200,6 +203,7 @@ final class BrokerNode {
         shard().execute(started::ready);
         await(registration.unfenced());
         applyDynamicSecurity();
+        shards.measureUtilization(environment.clock());
         network.accept(router, router, router::unservedApiVersions);
         serveHttp(created);
         StaticConfigMismatch.warn(config, images.get());

@@ -6,6 +6,7 @@ import io.tidemark.broker.console.link.LinkEnvironment;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.Node;
  * The parts of a node that its broker's own services are built from; features get a {@link BrokerContext}. Thread-safe.
  *
  * @param shards own the partitions and the connections of clients
+ * @param placement which shard owns a partition
  * @param metadataShard applies the metadata, and owns what belongs to no partition
  * @param store the open logs
  * @param io threads that may block
@@ -35,7 +37,7 @@ import org.apache.kafka.common.Node;
  * @param linkSecurity secures the connections to other brokers
  * @param controllerStart returns why the controller of this node is not ready yet
  */
-record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards,
+record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards, ShardPlacement placement,
         EventLoopShard metadataShard, LogStore store,
         Executor io, Executor lookups, MetadataCache images, Forwarding forwarding, BrokerTls tls,
         NodeAuthentication authentication, LinkSecurity linkSecurity, MemoryBudgets budgets,

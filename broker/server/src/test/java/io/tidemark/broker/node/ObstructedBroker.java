@@ -11,6 +11,7 @@ import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.ConfigLoader;
@@ -94,7 +95,8 @@ final class ObstructedBroker implements AutoCloseable {
                 new SeededRandomness(1), faults, LogLevels.NONE, "1.0", new StopRequest());
         MemoryBudgets budgets = new MemoryBudgets(kind -> obstacle == RequestObstacle.NO_MEMORY
                 && kind != StateKind.CONNECTIONS ? 0 : Integer.MAX_VALUE);
-        store = BrokerLogs.open(config, environment, shards.all(), budgets, "cluster");
+        ShardPlacement placement = new ShardPlacement(config.nodeId(), shards.size(), _ -> 0);
+        store = BrokerLogs.open(config, environment, shards.all(), placement, budgets, "cluster");
         MetadataCache images = new MetadataCache(config, null);
         BrokerTls tls = BrokerTls.load(config, null);
         ConnectionSecurity security = new ConnectionSecurity(tls.listeners(),
@@ -104,7 +106,7 @@ final class ObstructedBroker implements AutoCloseable {
                 budgets.of(StateKind.CONNECTIONS));
         network.bind(shards);
         services = new BrokerServices(
-                new NodeContext(config, environment, shards, shards.shard(0), store, this::runOnIo, io,
+                new NodeContext(config, environment, shards, placement, shards.shard(0), store, this::runOnIo, io,
                         images,
                         new ForwardingToController(shards.shard(0), (_, _, done) -> done.accept(failure())),
                         tls, security.authentication(), LinkSecurity.NONE, budgets, BrokerPlugins.NONE,

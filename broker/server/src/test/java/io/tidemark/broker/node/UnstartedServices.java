@@ -6,6 +6,7 @@ import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.ConfigLoader;
@@ -35,14 +36,15 @@ final class UnstartedServices {
         NodeConfig config = config(root);
         NodeEnvironment environment = new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 new SeededRandomness(1), new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest());
-        store = BrokerLogs.open(config, environment, shards.all(), MemoryBudgets.unlimited(), "cluster");
+        ShardPlacement placement = new ShardPlacement(config.nodeId(), shards.size(), _ -> 0);
+        store = BrokerLogs.open(config, environment, shards.all(), placement, MemoryBudgets.unlimited(), "cluster");
         MetadataCache images = new MetadataCache(config, null);
         images.set(image);
         ConnectionSecurity security = new ConnectionSecurity(BrokerTls.load(config, null).listeners(),
                 NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
                 Runnable::run, new RefusalLog(shards.shard(0), environment.clock()));
         services = new BrokerServices(
-                new NodeContext(config, environment, shards, shards.shard(0), store, Runnable::run,
+                new NodeContext(config, environment, shards, placement, shards.shard(0), store, Runnable::run,
                         Runnable::run,
                         images, (key, _, _, _, _, _) -> {
                             throw new AssertionError(key + " was forwarded");

@@ -5,6 +5,7 @@ import io.tidemark.broker.follow.ShardFetchers;
 import io.tidemark.broker.follow.SimulatedFetchers;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.budget.GroupBudgets;
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.replica.MetadataCache;
@@ -122,7 +123,7 @@ public final class ClusterBroker {
             store = openLogs();
             contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs());
             images = new MetadataCache(world.configOf(id), contact);
-            replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards, store, io,
+            replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards, new ShardPlacement(id, shards.size(), _ -> 0), store, io,
                     world.scheduler.clock(), world.faults, images, place -> fetchers(shards.get(place)),
                     this::propose, _ -> RepairSource.NONE, DamageListener.NONE, this::extend));
             logEnds = new LogEndReporter(id, first(), replicas);

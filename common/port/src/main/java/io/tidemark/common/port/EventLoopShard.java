@@ -11,11 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /** A shard that is a Netty event loop, so that a connection and the state that its requests use can share a thread. */
 public final class EventLoopShard implements Shard {
+
+    /** The time over which {@link #utilization} is measured. */
+    public static final long UTILIZATION_PERIOD_MS = 1_000;
     /** Passes exceptions to the fault handler: Netty would log those of a task, and drop those of a scheduled task. */
-    private record GuardedTask(Runnable task, EventLoopShard shard) implements Runnable {
+    private record GuardedTask(Runnable task, EventLoopShard shard, boolean isHandover) implements Runnable {
         @Override
         public void run() {
             try {
+                if (isHandover)
+                    shard.handovers.setOpaque(shard.handovers.getPlain() + 1);
                 task.run();
                 shard.completedTasks.setOpaque(shard.completedTasks.getPlain() + 1);
             } catch (Throwable escaped) {
@@ -38,6 +43,8 @@ public final class EventLoopShard implements Shard {
     private final EventLoop eventLoop;
     private final FaultHandler faults;
     private final AtomicLong completedTasks = new AtomicLong();
+    private final AtomicLong handovers = new AtomicLong();
+    private volatile double utilization;
 
     /**
      * The loop's thread, cached by its first call of {@link #inShard}; a racy read returns it or null. Saves three
@@ -67,10 +74,31 @@ public final class EventLoopShard implements Shard {
         return completedTasks.getOpaque();
     }
 
+    /** Returns how many of its tasks have come from other threads. Safe on any thread. */
+    public long handovers() {
+        return handovers.getOpaque();
+    }
+
+    /** Returns the part of a core that it has used in the last period; 0 unless it is measured. Safe on any thread. */
+    public double utilization() {
+        return utilization;
+    }
+
+    /** Measures {@link #utilization} from now on. On the shard. */
+    void measureUtilization(Clock clock) {
+        long startNanos = clock.monotonicNanos();
+        long startCpuNanos = cpuNanos(Thread.currentThread());
+        schedule(UTILIZATION_PERIOD_MS, () -> {
+            double usedNanos = (double) (cpuNanos(Thread.currentThread()) - startCpuNanos);
+            utilization = usedNanos / Math.max(1, clock.monotonicNanos() - startNanos);
+            measureUtilization(clock);
+        });
+    }
+
     @Override
     public void execute(Runnable task) {
         try {
-            eventLoop.execute(new GuardedTask(task, this));
+            eventLoop.execute(guard(task));
         } catch (RejectedExecutionException e) {
             throw rejection(e);
         }
@@ -79,11 +107,15 @@ public final class EventLoopShard implements Shard {
     @Override
     public Timer schedule(long delayMs, Runnable task) {
         try {
-            return new LoopTimer(eventLoop.schedule(new GuardedTask(task, this), Math.max(0, delayMs),
+            return new LoopTimer(eventLoop.schedule(guard(task), Math.max(0, delayMs),
                     TimeUnit.MILLISECONDS));
         } catch (RejectedExecutionException e) {
             throw rejection(e);
         }
+    }
+
+    private GuardedTask guard(Runnable task) {
+        return new GuardedTask(task, this, !inShard());
     }
 
     private RejectedExecutionException rejection(RejectedExecutionException cause) {

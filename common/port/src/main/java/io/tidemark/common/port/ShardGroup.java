@@ -82,6 +82,12 @@ public final class ShardGroup {
         return new ShardGroup(loops, List.copyOf(named));
     }
 
+    /** Has the shards measure their {@linkplain EventLoopShard#utilization utilization}, if there are several to compare. */
+    public void measureUtilization(Clock clock) {
+        if (size() > 1)
+            shards.forEach(each -> each.execute(() -> each.measureUtilization(clock)));
+    }
+
     public int size() {
         return shards.size();
     }

@@ -243,8 +243,13 @@ public final class LogStore implements AutoCloseable {
      */
     public PartitionLog create(TopicPartition partition, Uuid topicId, @Nullable LogDirectory preferred) {
         PartitionLog existing = existing(partition, topicId);
-        if (existing != null)
+        if (existing != null) {
+            // A log that was opened at the start got its owner before the partition was placed.
+            LogEnvironment owner = setup.owners().apply(partition);
+            if (!existing.owner().equals(owner))
+                existing.transferTo(owner);
             return existing;
+        }
         LogDirectory directory = directories.reserve(preferred);
         try {
             directory.checkpointLostLogs(); // the new log hides that the earlier one is missing

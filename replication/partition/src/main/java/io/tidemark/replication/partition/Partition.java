@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.flow.BackpressureView;
@@ -90,6 +91,11 @@ public final class Partition {
 
     public TopicIdPartition id() {
         return local.id();
+    }
+
+    /** The shard that owns it. Safe on any thread. */
+    public Shard shard() {
+        return context.shard();
     }
 
     /** Its log. Other threads than the shard may read only its offsets. */

@@ -165,7 +165,7 @@ public final class ListOffsetsApi implements ApiHandler<ListOffsetsRequestData, 
         void ask(ReplicaHost replicas, long timeoutMs, Responder<ListOffsetsResponseData> responder) {
             queries.<FoundOffset>run(replicas,
                     (partition, query, callback) -> new OffsetLookup(
-                            replicas.of(partition.id().topicPartition()).shard(), partition, queryOf(query),
+                            partition.shard(), partition, queryOf(query),
                             timeoutMs,
                             callback).start(),
                     ListOffsetsApi::failed, this::fill, () -> responder.respond(response));

@@ -113,7 +113,7 @@ public final class OffsetForLeaderEpochApi
                 ? partition.findLatestEpochEnd(query.currentLeaderEpoch(), query.leaderEpoch())
                 : partition.findEpochEnd(query.currentLeaderEpoch(), query.leaderEpoch());
         if (found.error() == Errors.OFFSET_NOT_AVAILABLE && lookupsLeft > 1)
-            replicas.of(partition.id().topicPartition()).shard().schedule(LOOKUP_PAUSE_MS,
+            partition.shard().schedule(LOOKUP_PAUSE_MS,
                     () -> find(partition, query, isConsumer, lookupsLeft - 1, callback));
         else
             callback.accept(found);

@@ -53,10 +53,12 @@ final class TransactionalAppends {
                 BatchFrame.producerId(batch), BatchFrame.producerEpoch(batch));
         verification.addOrVerify(append.openTarget().topicPartition(), producer,
                 request.version() >= FIRST_THAT_ADDS, error -> {
-                    if (error == Errors.NONE)
-                        whenVerified.run();
-                    else
+                    if (error != Errors.NONE)
                         refuse(on, append, request.version(), error);
+                    else if (on.shard().inShard())
+                        whenVerified.run();
+                    else // The broker has gained the partition meanwhile, on another shard.
+                        append.refuse(Errors.NOT_LEADER_OR_FOLLOWER, null);
                 });
     }
 

@@ -141,7 +141,7 @@ final class SourceRecords {
             }
             Damage damage = new Damage(partition.log().directory(), region.position() + e.position(),
                     copier.nextOffset(), String.valueOf(e.getMessage()));
-            replicas.of(partition.id().topicPartition()).shard()
+            partition.shard()
                     .dispatch(() -> repair(partition, damage, wanted, callback),
                             () -> callback.accept(new Result.Unavailable()));
         } catch (IOException e) {

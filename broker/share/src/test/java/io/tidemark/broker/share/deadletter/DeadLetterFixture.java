@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.deadletter;
 
 import io.tidemark.broker.api.TopicCreator;
+import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -104,6 +105,7 @@ final class DeadLetterFixture {
     private final SimulatedProcess process = scheduler.process("broker");
     final SimulatedShard shard = process.shard("shard");
     private final List<SimulatedShard> shards = List.of(shard, process.shard("other"));
+    private final ShardPlacement placement = new ShardPlacement(SELF, shards.size(), _ -> 0);
     final SimulatedDisk disk = new SimulatedDisk(1);
     private final SimulatedDisk remoteDisk = new SimulatedDisk(2);
     final FaultyStore remote = new FaultyStore(openStore(), 1);
@@ -133,7 +135,7 @@ final class DeadLetterFixture {
         Executor io = process.pool("io", 1, 10, MAX_IO_MS);
         images = new MetadataCache(config, null);
         replicas = new ReplicaHost(new ReplicaHost.Dependencies(config,
-                shards, openLogs(faults, io),
+                shards, placement, openLogs(faults, io),
                 io, scheduler.clock(), faults, images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
                 DamageListener.NONE,
                 (context, _) -> withStore(context, io)));
@@ -157,7 +159,7 @@ final class DeadLetterFixture {
                 .toList();
         try {
             return LogStore.open(new LogStore.Setup(disk, scheduler.clock(), random, faults,
-                    partition -> owners.get(ReplicaHost.shardOf(partition, owners.size())),
+                    partition -> owners.get(placement.shardOf(partition)),
                     _ -> LogConfig.DEFAULT, 1),
                     List.of(Path.of("/data")), SELF, "cluster");
         } catch (LogDirectoryRefusedException e) {

@@ -22,12 +22,14 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Verifies transactional writes to all partitions of this broker, over its shards. Thread-safe. */
 public final class TransactionVerifier implements TransactionVerification {
+    private final ReplicaHost replicas;
     private final MetadataCache images;
     private final List<ShardTransactionVerifier> shards = new ArrayList<>();
 
     /** @param peers sends to coordinators; its requests must wait for nothing but the coordinators' commits */
     public TransactionVerifier(NodeConfig config, ReplicaHost replicas, MetadataCache images, Peers peers,
             Clock clock) {
+        this.replicas = replicas;
         this.images = images;
         ShardTransactionVerifier.RetryBackoff retryBackoff = new ShardTransactionVerifier.RetryBackoff(
                 config.get(TransactionKeys.ADD_PARTITIONS_TO_TXN_RETRY_BACKOFF_MS),
@@ -69,10 +71,12 @@ public final class TransactionVerifier implements TransactionVerification {
 
     /** Called on the partition's shard, before a marker of a producer is appended. */
     void onMarker(TopicPartition partition, long producerId) {
-        of(partition).onMarker(partition, producerId);
+        ShardTransactionVerifier verifier = of(partition);
+        // It is another shard only if the broker has just gained or lost the partition.
+        verifier.shard().dispatch(() -> verifier.onMarker(partition, producerId), () -> {});
     }
 
     private ShardTransactionVerifier of(TopicPartition partition) {
-        return shards.get(ReplicaHost.shardOf(partition, shards.size()));
+        return shards.get(replicas.indexOf(partition));
     }
 }

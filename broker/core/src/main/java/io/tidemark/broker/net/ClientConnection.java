@@ -8,11 +8,15 @@ import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.activity.ConnectionActivity;
+import io.tidemark.broker.net.affinity.ConnectionShard;
+import io.tidemark.broker.net.affinity.MovePolicy;
+import io.tidemark.broker.net.affinity.ShardAffinity;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.wire.MalformedFrame;
 import java.net.InetAddress;
@@ -57,7 +61,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     private final Channel channel;
-    private final EventLoopShard shard;
+    private final ConnectionShard shard;
+    private final ShardAffinity affinity;
     private final ListenerContext context;
     private final FrameReceiver receiver;
     private final ConnectionMemory memory;
@@ -77,11 +82,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** The number of {@link #hold holds} that have not ended. */
     private int holds;
 
-    ClientConnection(Channel channel, EventLoopShard shard, ListenerContext context, FrameReceiver receiver) {
+    ClientConnection(Channel channel, EventLoopShard host, MovePolicy moves, ListenerContext context,
+            FrameReceiver receiver) {
         this.channel = channel;
-        this.shard = shard;
         this.context = context;
         this.receiver = receiver;
+        shard = new ConnectionShard(channel, host);
+        affinity = new ShardAffinity(host, moves, context.clock());
         memory = new ConnectionMemory(this, receiver, context);
         unsent = new UnsentResponses(this, channel, context);
         mute = new ConnectionMute(shard, context.clock(), this::onUnmuted);
@@ -97,9 +104,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         return context.listenerName();
     }
 
-    /** Returns the shard that owns the connection. */
-    public EventLoopShard shard() {
+    /** Returns the shard that owns the connection. It stays valid when the connection moves to another thread. */
+    public ConnectionShard shard() {
         return shard;
+    }
+
+    /** Notes that a shard has a part in the current request; the connection moves to the one that has most. On the shard. */
+    public void uses(Shard ofPartitions) {
+        EventLoopShard target = affinity.vote(ofPartitions, isBroker);
+        if (target != null)
+            shard.tryMoveTo(target, new HostChange());
     }
 
     @Nullable
@@ -213,7 +227,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     @Override
     public void channelActive(ChannelHandlerContext unused) {
         setPrincipal(principal);
-        activity.onOpened(context.counters().clientsOf(shard));
+        activity.onOpened(context.counters().clientsOf(shard.host()));
         requests.start(receiver);
         timeouts.start(() -> responses.size() > 0 || mute.isActive() || !memory.mayRead());
     }
@@ -278,7 +292,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** A frame with a reservation is finished even if the connection is to pause, since others wait for its memory. */
     private boolean canTakeMore() {
-        return !isClosed() && flow != Flow.YIELDING && holds == 0
+        return !isClosed() && flow != Flow.YIELDING && holds == 0 && !shard.isMoving()
                 && (memory.isAmidFrame() || canBeginFrame());
     }
 
@@ -289,7 +303,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Resumes or pauses reading, depending on pending requests, unsent responses and free memory. */
     void regulate() {
-        if (isClosed() || flow == Flow.PROCESSING)
+        if (isClosed() || flow == Flow.PROCESSING || shard.isMoving())
             return;
         if (isDisconnected() || (flow == Flow.PAUSED && canTakeMore()))
             processFrames();
@@ -377,6 +391,26 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         regulate();
     }
 
+    private final class HostChange implements ConnectionShard.MoveListener {
+
+        @Override
+        public void onLeaving() {
+            activity.onLeaving();
+            if (flow == Flow.READING)
+                flow = Flow.PAUSED;
+        }
+
+        @Override
+        public void onArrived() {
+            if (isClosed())
+                return;
+            affinity.onMoved(shard.host());
+            activity.onOpened(context.counters().clientsOf(shard.host()));
+            shard.execute(channel.isActive() ? ClientConnection.this::regulate
+                    : ClientConnection.this::onDisconnected);
+        }
+    }
+
     // ---- closing
 
     /** Closes the connection; returns false if that was done before. */
@@ -408,6 +442,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelInactive(ChannelHandlerContext unused) {
+        shard.dispatch(this::onDisconnected, this::end);
+    }
+
+    private void onDisconnected() {
         if (phase == Phase.OPEN)
             phase = Phase.DRAINING;
         if (mustDrain())

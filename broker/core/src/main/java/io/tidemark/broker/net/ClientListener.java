@@ -20,6 +20,8 @@ import io.tidemark.broker.net.admission.AcceptedChannels;
 import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.admission.RefusedChannels;
+import io.tidemark.broker.net.affinity.ConnectionShard;
+import io.tidemark.broker.net.affinity.MovePolicy;
 import io.tidemark.broker.net.frame.FrameBufferAllocator;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.SocketBuffers;
@@ -49,6 +51,7 @@ public final class ClientListener implements AutoCloseable {
     private final ShardGroup shards;
     private final ConnectionQuota quota;
     private final @Nullable ConnectionReserve reserve;
+    private final MovePolicy moves = new MovePolicy(EventLoopShard::utilization);
     private final RefusedChannels refused = new RefusedChannels();
     private final AcceptedChannels accepted = new AcceptedChannels();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
@@ -195,7 +198,7 @@ public final class ClientListener implements AutoCloseable {
             channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT,
                     NetLimits.UNSENT_IN_KERNEL_BYTES);
         channel.config().setMessageSizeEstimator(ResponseSizeEstimator.INSTANCE);
-        ClientConnection connection = new ClientConnection(channel, shard, setupNow, receiver);
+        ClientConnection connection = new ClientConnection(channel, shard, moves, setupNow, receiver);
         if (setupNow.security().isEncrypted())
             setupNow.security().encrypt(channel, connection, setupNow.counters());
         else
@@ -267,6 +270,6 @@ public final class ClientListener implements AutoCloseable {
     }
 
     void closeConnections() {
-        connections.forEach(Channel::close);
+        connections.forEach(ConnectionShard::close);
     }
 }

@@ -155,7 +155,7 @@ final class ResponseOrder {
 
     private void write(UnansweredRequest request, @Nullable ApiMessage response) {
         long nowNanos = timeouts.markActive();
-        request.addTo(context.counters().requestsOf(connection.shard()), nowNanos, response);
+        request.addTo(context.counters().requestsOf(connection.shard().host()), nowNanos, response);
         if (request instanceof UnansweredRequest.OfKafka kafka && !kafka.isOfFollower())
             connection.activity().onServed(response, kafka.unacknowledgedTopics(), nowNanos);
         try {

@@ -7,8 +7,9 @@
  *   response -> {@link io.tidemark.broker.net.ResponseOrder} -> bytes and file regions, in the order of the requests
  * </pre>
  *
- * <p><b>Threads.</b> A connection always belongs to the shard that accepted it. Requests are passed on there, in the
- * order of their bytes; a response may be given on any thread.
+ * <p><b>Threads.</b> A connection belongs to one shard at a time, and may {@linkplain io.tidemark.broker.net.affinity
+ * move} to that of its partitions. Requests are passed on there, in the order of their bytes; a response may be given on
+ * any thread.
  *
  * <p><b>Memory.</b> A frame takes {@linkplain io.tidemark.broker.net.memory memory} until it is decoded, or if it has
  * records, until they are written. While a connection waits for that memory, has too many pending requests or unwritten
@@ -27,8 +28,8 @@
  * connection, and {@link io.tidemark.broker.net.NetCounters} count the reasons. A client that sends an incomplete
  * frame and stops, or that is idle for too long, is disconnected too.
  *
- * <p><b>Subpackages.</b> This package builds on {@code admission}, {@code memory}, {@code frame} and {@code security}, and
- * {@code link}, the connections to other brokers, on the last two. None of them depends on this one.
+ * <p><b>Subpackages.</b> This package builds on {@code admission}, {@code affinity}, {@code memory}, {@code frame} and
+ * {@code security}, and {@code link}, the connections to other brokers, on the last two. None of them depends on this one.
  */
 @NullMarked
 package io.tidemark.broker.net;

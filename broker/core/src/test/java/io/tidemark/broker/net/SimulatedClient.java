@@ -24,7 +24,7 @@ public final class SimulatedClient {
                 new RequestMemory(1, 1, List.of(new SimulatedScheduler(1).process("broker").shard("shard"))),
                 new ClientMemoryLimit(1, 1), null, null, null, null, null,
                 plaintext());
-        return new ClientConnection(new EmbeddedChannel(), null, context, null);
+        return new ClientConnection(new EmbeddedChannel(), null, null, context, null);
     }
 
     @SuppressWarnings("NullAway")

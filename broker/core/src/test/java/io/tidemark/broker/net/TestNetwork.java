@@ -15,6 +15,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.quota.RateWindows;
@@ -139,6 +140,10 @@ final class TestNetwork implements AutoCloseable {
 
     RawClient client() throws IOException {
         return new RawClient(port());
+    }
+
+    Shard shard(int index) {
+        return shards.shard(index);
     }
 
     int connectionCount() {

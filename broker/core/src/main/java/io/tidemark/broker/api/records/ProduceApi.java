@@ -89,6 +89,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
 
     private void dispatch(ShardReplicas on, List<PartitionAppend> writes,
             ApiRequest<ProduceRequestData> request) {
+        request.connection().uses(on.shard());
         on.shard().dispatch(() -> append(on, writes, request), () -> writes
                 .forEach(each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker is overloaded.")));
     }

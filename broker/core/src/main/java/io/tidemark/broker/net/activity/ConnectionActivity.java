@@ -72,6 +72,13 @@ public final class ConnectionActivity {
         all.add(this);
     }
 
+    /** Called when the connection leaves its shard for another one, where it is {@linkplain #onOpened opened} again. */
+    public void onLeaving() {
+        Objects.requireNonNull(shard).forget(this);
+        shard = null;
+        uses = null;
+    }
+
     public void onClosed() {
         if (shard != null)
             shard.remove(this, clock.monotonicNanos());

@@ -25,8 +25,12 @@ public final class ShardClients {
         open.add(connection);
     }
 
-    void remove(ConnectionActivity connection, long nowNanos) {
+    void forget(ConnectionActivity connection) {
         open.remove(connection);
+    }
+
+    void remove(ConnectionActivity connection, long nowNanos) {
+        forget(connection);
         if (!connection.hasFailed() || connection.isDelegated())
             return;
         ConnectionStatus status = connection.describe();

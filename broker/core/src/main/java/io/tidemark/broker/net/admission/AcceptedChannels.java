@@ -7,6 +7,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
+import io.tidemark.broker.net.affinity.ConnectionShard;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.Set;
@@ -44,7 +45,7 @@ public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
         for (Channel each : open) {
             if (isStuck.test(each.eventLoop()))
                 shutDownOutput(each);
-            each.close();
+            ConnectionShard.close(each);
         }
     }
 

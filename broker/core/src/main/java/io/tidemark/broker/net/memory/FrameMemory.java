@@ -30,13 +30,14 @@ public final class FrameMemory {
     /**
      * Requests the memory for a frame. On the connection's shard.
      *
+     * @param host the node's shard from whose part it is taken
      * @param user whose share it counts towards
      * @param isWrite whether it is a Produce request, which may keep its memory until followers have made room
-     * @param whenGranted runs on that shard, unless the reservation is granted at once or released first
+     * @param whenGranted runs on the connection's shard, unless the reservation is granted at once or released first
      */
-    public FrameReservation reserve(Shard shard, String user, int bytes, boolean isWrite,
+    public FrameReservation reserve(Shard host, Shard shard, String user, int bytes, boolean isWrite,
             Runnable whenGranted) {
-        FrameReservation reservation = new FrameReservation(laneOf(shard, bytes, isWrite), shard, user, bytes,
+        FrameReservation reservation = new FrameReservation(laneOf(host, bytes, isWrite), shard, user, bytes,
                 whenGranted);
         reservation.request();
         return reservation;

@@ -21,7 +21,7 @@ class FrameMemoryTest {
     private final List<String> granted = new ArrayList<>();
 
     private FrameReservation request(String user, int bytes, boolean isWrite) {
-        return shard.call(() -> memory.reserve(shard, user, bytes, isWrite, () -> granted.add(user)));
+        return shard.call(() -> memory.reserve(shard, shard, user, bytes, isWrite, () -> granted.add(user)));
     }
 
     private List<FrameReservation> write(String user, int frames, int bytes) {

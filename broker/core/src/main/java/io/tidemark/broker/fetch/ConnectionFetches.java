@@ -88,6 +88,16 @@ public final class ConnectionFetches {
             task.begin();
     }
 
+    /** Queues a follower's pipelined fetch. The earlier ones must not wait, since it acknowledges records. */
+    public void addPipelined(Task task) {
+        forceComplete();
+        // A response that cannot be written closes the connection.
+        if (connection.isClosed())
+            task.abandon();
+        else
+            add(task);
+    }
+
     /** Called when the oldest fetch has been answered; starts the next one. */
     public void done() {
         tasks.poll();
@@ -102,7 +112,7 @@ public final class ConnectionFetches {
 
     /**
      * Called when a request other than a fetch has arrived behind the queued fetches, which then must not wait for
-     * records. Further fetches have no such effect, since a client that always has two in flight would otherwise
+     * records. Further plain fetches have no such effect, since a client that always has two in flight would otherwise
      * never get a delayed response.
      */
     void forceComplete() {

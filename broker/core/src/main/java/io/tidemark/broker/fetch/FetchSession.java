@@ -39,8 +39,14 @@ public final class FetchSession {
      * The result for one partition.
      *
      * @param exists whether the partition exists in the metadata
+     * @param offset as in {@link PartitionResult}; -1 if the partition does not exist
      */
-    public record SessionResult(FetchKey key, FetchedPartition partition, boolean exists) {}
+    public record SessionResult(FetchKey key, FetchedPartition partition, boolean exists, long offset) {
+        /** Returns the result for a partition that was not looked for on any shard, or no longer exists. */
+        public static SessionResult failed(FetchKey key, Errors error) {
+            return new SessionResult(key, FetchedPartition.failed(error), false, -1);
+        }
+    }
 
     /** The part of the session on one shard. Only that shard may access {@code shardFetchSession}. */
     private static final class ShardPart {
@@ -202,11 +208,11 @@ public final class FetchSession {
                 unresolved.put(key, wanted.get(key));
                 if (topics.resolve(key) instanceof Resolved.Unknown(Errors error)) {
                     partitionResult.data().release();
-                    answers.add(new SessionResult(key, FetchedPartition.failed(error), false));
+                    answers.add(SessionResult.failed(key, error));
                     return;
                 }
             }
-            answers.add(new SessionResult(key, partitionResult.data(), true));
+            answers.add(new SessionResult(key, partitionResult.data(), true, partitionResult.offset()));
         }
 
         void forceComplete() {
@@ -257,7 +263,7 @@ public final class FetchSession {
                 case Resolved.Known(TopicIdPartition partition) -> put(key, partition, fetch);
                 case Resolved.Unknown(Errors error) -> {
                     take(key);
-                    failed.add(new SessionResult(key, FetchedPartition.failed(error), false));
+                    failed.add(SessionResult.failed(key, error));
                 }
             }
         });

@@ -12,7 +12,8 @@
  * evicted, and all sessions of a connection end with it.
  *
  * <p><b>A fetch does not block later requests.</b> A fetch that waits for records is answered as soon as another
- * request arrives on its connection: responses are sent in order, so that request would have to wait too.
+ * request arrives on its connection: responses are sent in order, so that request would have to wait too. A follower's
+ * pipelined fetch ({@link io.tidemark.broker.fetch.PipelineFields}) has the same effect, so such fetches do not queue up.
  *
  * <p><b>Threads.</b> A session is owned by its connection's shard, and its shares by the shards of their partitions.
  * They communicate by tasks.
@@ -20,4 +21,3 @@
 @NullMarked
 package io.tidemark.broker.fetch;
 
-import org.jspecify.annotations.NullMarked;

@@ -29,6 +29,8 @@ final class LogReader {
         CHECKING,
         /** A reader that gets all batches as they are, such as a follower. */
         COPYING,
+        /** As {@link #COPYING}, but the region ends with a whole batch, and its end offset follows that batch. */
+        PIPELINING,
         /**
          * A consumer. Its responses never begin with batches that compaction has emptied: Kafka's own client skips
          * them, but most others fetch the same offset again and again, or fail.
@@ -174,8 +176,30 @@ final class LogReader {
                     endOffset(index), epochs) - from;
         if (from == 0 && index > 0)
             segments.get(index - 1).passed();
-        return bytes == 0 ? new Damaged(segment.damageAt(offset))
+        if (bytes == 0)
+            return new Damaged(segment.damageAt(offset));
+        return reader == Reader.PIPELINING && from + bytes < end
+                ? wholeBatches(index, offset, from, from + bytes)
                 : region(index, from, bytes, bound);
+    }
+
+    /** Returns the batches from the position {@code from} on that end at {@code to} or before. */
+    private LogRead wholeBatches(int index, long offset, int from, int to) throws IOException {
+        Segment segment = segments.get(index);
+        BatchScanner scanner = segment.headersBefore(to);
+        if (scanner.position() < from)
+            scanner.seek(from);
+        long nextOffset = offset;
+        while (scanner.peek() == BatchScanner.Found.BATCH) {
+            if (scanner.batch().sizeInBytes() > to - scanner.position()) {
+                nextOffset = scanner.batch().baseOffset();
+                break;
+            }
+            nextOffset = scanner.batch().nextOffset();
+            scanner.advance();
+        }
+        return scanner.position() == from ? new Damaged(segment.damageAt(offset))
+                : region(index, from, scanner.position() - from, nextOffset);
     }
 
     /**

@@ -311,6 +311,11 @@ public final class PartitionLog {
         return parts.reader().read(offset, upTo, maxBytes, atLeastOneBatch, Reader.COPYING);
     }
 
+    /** As {@link #read}, without a partial batch: the next read can continue at the region's end offset. */
+    public LogRead readWholeBatches(long offset, long upTo, int maxBytes, boolean atLeastOneBatch) {
+        return parts.reader().read(offset, upTo, maxBytes, atLeastOneBatch, Reader.PIPELINING);
+    }
+
     /** As {@link #read}, for a consumer: the result begins with a batch that has records. */
     public LogRead readRecords(long offset, long upTo, int maxBytes, boolean atLeastOneBatch) {
         return parts.reader().read(offset, upTo, maxBytes, atLeastOneBatch, Reader.CONSUMING);

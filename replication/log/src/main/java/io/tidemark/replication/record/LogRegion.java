@@ -18,7 +18,7 @@ import java.util.Objects;
  * @param position its position in the file
  * @param bytes its size
  * @param endOffset the end of its segment for the reader: records from this offset on are in another segment, or are
- *     not visible yet
+ *     not visible yet. After a read of whole batches, the offset that follows them
  */
 public record LogRegion(SharedFile file, int position, int bytes, long endOffset) {
     /** The open file; the network sends from the channel of its source, an {@code OsDiskFile}. */

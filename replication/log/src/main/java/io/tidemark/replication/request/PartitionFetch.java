@@ -9,16 +9,32 @@ package io.tidemark.replication.request;
  * @param lastFetchedEpoch the epoch of the record before that offset in the reader's log, or {@link #NO_EPOCH}
  *     (KIP-595)
  * @param maxBytes the maximum number of bytes to return
+ * @param sendOffset where a pipelined fetch reads instead of at {@code fetchOffset}, since the records in between are on
+ *     their way to the follower; otherwise {@link #NOT_PIPELINED}. It does not count as the follower's progress
  */
 public record PartitionFetch(FetchReader reader, long fetchOffset, int leaderEpoch, int lastFetchedEpoch,
-        int maxBytes) {
+        int maxBytes, long sendOffset) {
     public static final int NO_EPOCH = -1;
+    public static final long NOT_PIPELINED = -1;
+
+    public PartitionFetch(FetchReader reader, long fetchOffset, int leaderEpoch, int lastFetchedEpoch,
+            int maxBytes) {
+        this(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, maxBytes, NOT_PIPELINED);
+    }
+
+    public boolean isPipelined() {
+        return sendOffset != NOT_PIPELINED;
+    }
+
+    public PartitionFetch withSendOffset(long offset) {
+        return new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, maxBytes, offset);
+    }
 
     public PartitionFetch withoutLastFetchedEpoch() {
-        return new PartitionFetch(reader, fetchOffset, leaderEpoch, NO_EPOCH, maxBytes);
+        return new PartitionFetch(reader, fetchOffset, leaderEpoch, NO_EPOCH, maxBytes, sendOffset);
     }
 
     public PartitionFetch withMaxBytes(int bytes) {
-        return new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, bytes);
+        return new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, bytes, sendOffset);
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.replication.fetch;
 
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
@@ -25,12 +26,18 @@ import org.jspecify.annotations.Nullable;
  * <p>There is one fetch at a time. It completes exactly once: when there is enough data, on an error, when it times
  * out, or on {@link #completeNow}; it does not complete if the session is closed first. Owned by the shard; its size is
  * limited by what requests may contain.
+ *
+ * <p>A follower's pipelined fetch continues each partition after the records that were sent, without waiting until the
+ * follower has reported them. Only the position that it reports counts as its progress.
  */
 public final class ShardFetchSession {
     private static final long NEVER_SENT = -2;
 
     /** How long a fetch without a wait of its own waits for the disk, if it would otherwise get no records. */
     public static final long LOAD_WAIT_MS = 500;
+
+    /** The most pipelined fetches that a follower has in flight in one session. */
+    public static final int MAX_IN_FLIGHT = 10;
 
     /**
      * The limits of a fetch.
@@ -41,11 +48,12 @@ public final class ShardFetchSession {
      * @param offsetUpdateWaitMs the maximal wait for records if there is a new high watermark or log start offset: 0
      *             for a follower that consumers read from, since they would wait as long (KIP-392)
      * @param waitsForDisk whether it waits for records that exist but are being loaded, if it has found no others
+     * @param inFlight the follower's unanswered fetches when it sent this one, which counts too; 0 unless it is pipelined
      */
     public record FetchParams(int minBytes, int maxBytes, long maxWaitMs, long offsetUpdateWaitMs,
-            boolean waitsForDisk) {
+            boolean waitsForDisk, int inFlight) {
         public FetchParams(int minBytes, int maxBytes, long maxWaitMs, long offsetUpdateWaitMs) {
-            this(minBytes, maxBytes, maxWaitMs, offsetUpdateWaitMs, true);
+            this(minBytes, maxBytes, maxWaitMs, offsetUpdateWaitMs, true, 0);
         }
 
         /** Creates limits with which a new high watermark or log start offset alone does not complete the fetch. */
@@ -55,19 +63,27 @@ public final class ShardFetchSession {
 
         /** Returns the same limits without a wait. */
         public FetchParams withoutWait() {
-            return new FetchParams(minBytes, maxBytes, 0, 0, false);
+            return new FetchParams(minBytes, maxBytes, 0, 0, false, inFlight);
+        }
+
+        public FetchParams withInFlight(int fetches) {
+            return new FetchParams(minBytes, maxBytes, maxWaitMs, offsetUpdateWaitMs, waitsForDisk, fetches);
         }
 
         /** Returns the limits for each of several shards. */
         public FetchParams splitOver(int shards) {
             return shards < 2 ? this
                     : new FetchParams((minBytes + shards - 1) / shards, maxBytes / shards, maxWaitMs,
-                            offsetUpdateWaitMs, waitsForDisk);
+                            offsetUpdateWaitMs, waitsForDisk, inFlight);
         }
     }
 
-    /** The data of a partition; the receiver must release its records. */
-    public record PartitionResult(TopicIdPartition partition, FetchedPartition data) {}
+    /**
+     * The data of a partition; the receiver must release its records.
+     *
+     * @param offset where a follower's log must end for the data to apply
+     */
+    public record PartitionResult(TopicIdPartition partition, FetchedPartition data, long offset) {}
 
     /** A partition of the session. */
     private final class SessionPartition implements PendingFetch {
@@ -77,6 +93,9 @@ public final class ShardFetchSession {
         private @Nullable FetchedPartition found;
         private long sentHighWatermark = NEVER_SENT;
         private long sentLogStartOffset = NEVER_SENT;
+
+        /** Where the next read begins: at the client's position, or after the pipelined records that it was sent. */
+        private long sendOffset;
 
         /** Whether the client has sent its position since the last read. */
         private boolean isNewPosition = true;
@@ -98,6 +117,7 @@ public final class ShardFetchSession {
         SessionPartition(TopicIdPartition id, PartitionFetch fetch) {
             this.id = id;
             this.fetch = fetch;
+            sendOffset = fetch.fetchOffset();
         }
 
         @Override
@@ -109,6 +129,10 @@ public final class ShardFetchSession {
         /** Reads the available data; returns whether to read again for the next check even without a notification. */
         boolean read() {
             releaseResult();
+            if (!isPipelined() && isAhead()) {
+                sendOffset = fetch.fetchOffset();
+                awaitsNewPosition = !isNewPosition;
+            }
             if (awaitsNewPosition)
                 return false;
             Partition here = here();
@@ -134,6 +158,16 @@ public final class ShardFetchSession {
                     || now.isBatchTooLarge();
         }
 
+        /** A follower that must flush before it reports records would never report any while more keep coming. */
+        private boolean isPipelined() {
+            return limits.inFlight > 0 && (partition == null || !partition.flushesEveryRecord());
+        }
+
+        /** Whether pipelined records have been sent that the follower has not reported. */
+        private boolean isAhead() {
+            return sendOffset > fetch.fetchOffset();
+        }
+
         void setLoading(boolean now) {
             loadingPartitions += Boolean.compare(now, isLoading);
             isLoading = now;
@@ -141,6 +175,8 @@ public final class ShardFetchSession {
 
         private FetchedPartition readFrom(Partition here, int limit) {
             PartitionFetch limited = limit == fetch.maxBytes() ? fetch : fetch.withMaxBytes(limit);
+            if (isPipelined())
+                limited = limited.withSendOffset(sendOffset);
             return isNewPosition ? here.fetch(limited, foundBytes == 0)
                     : here.fetchAgain(limited, foundBytes == 0);
         }
@@ -172,7 +208,7 @@ public final class ShardFetchSession {
          * error are returned again.
          */
         @Nullable
-        FetchedPartition takeResult() {
+        PartitionResult takeResult() {
             FetchedPartition result = found;
             found = null;
             if (result == null)
@@ -180,27 +216,41 @@ public final class ShardFetchSession {
             boolean hasDataOrError = result.bytes() > 0 || result.isUrgent();
             sentHighWatermark = result.highWatermark();
             sentLogStartOffset = result.logStartOffset();
-            awaitsNewPosition = hasDataOrError && result.error() == Errors.NONE
-                    && fetch.reader() instanceof FetchReader.Follower;
+            // An error or a divergence concerns the position that the follower has reported.
+            long offset = result.isUrgent() ? fetch.fetchOffset() : sendOffset;
+            LogRegion records = result.records();
+            if (records != null && isPipelined())
+                sendOffset = records.endOffset();
+            else
+                awaitsNewPosition = hasDataOrError && result.error() == Errors.NONE
+                        && fetch.reader() instanceof FetchReader.Follower;
             if (hasDataOrError && !awaitsNewPosition)
                 enqueue(this);
             if (partition != null)
-                countSent(partition, result.bytes());
-            return result;
+                countSent(partition, offset, result.bytes());
+            return new PartitionResult(id, result, offset);
         }
 
-        private void countSent(Partition from, int bytes) {
+        private void countSent(Partition from, long offset, int bytes) {
             from.sent(fetch.reader(), bytes);
-            if (bytes > 0 && fetch.reader() instanceof FetchReader.Follower follower)
-                from.sentToFollower(follower.brokerId(), bytes, foundBytes, fetch.maxBytes());
+            if (bytes > 0 && fetch.reader() instanceof FetchReader.Follower follower) {
+                int fetches = Math.max(1, limits.inFlight);
+                from.sentToFollower(follower.brokerId(), offset, bytes, responseSizes.sumOfLast(fetches),
+                        Math.clamp((long) fetches * fetch.maxBytes(), 0, Integer.MAX_VALUE));
+            }
         }
 
         /**
          * Applies a position from the client. A follower at a new position may have ignored the offsets in the last
-         * response: it was for an earlier epoch, or required a truncation.
+         * response: it was for an earlier epoch, or required a truncation. One that is behind the send offset gets them
+         * too, and so detects if it has missed a piece.
          */
         void updatePosition(PartitionFetch now) {
-            if (now.reader() instanceof FetchReader.Follower && !now.equals(fetch)) {
+            boolean continues = now.leaderEpoch() == fetch.leaderEpoch()
+                    && now.fetchOffset() >= fetch.fetchOffset() && now.fetchOffset() < sendOffset;
+            if (!continues)
+                sendOffset = now.fetchOffset();
+            if (now.reader() instanceof FetchReader.Follower && (continues || !now.equals(fetch))) {
                 sentHighWatermark = NEVER_SENT;
                 sentLogStartOffset = NEVER_SENT;
             }
@@ -229,6 +279,7 @@ public final class ShardFetchSession {
     private final Map<TopicIdPartition, SessionPartition> partitions = new LinkedHashMap<>();
     private final ArrayDeque<SessionPartition> queue = new ArrayDeque<>();
     private final List<SessionPartition> read = new ArrayList<>();
+    private final ResponseSizes responseSizes = new ResponseSizes();
     private FetchParams limits = new FetchParams(0, 0, 0);
     private @Nullable Consumer<List<PartitionResult>> pending;
     private Shard.@Nullable Timer timer;
@@ -350,12 +401,13 @@ public final class ShardFetchSession {
         if (callback == null)
             return;
         end();
+        responseSizes.add(foundBytes);
         List<PartitionResult> answers = new ArrayList<>();
         for (SessionPartition partition : read) {
             partition.isRead = false;
-            FetchedPartition found = partition.hasUpdate() ? partition.takeResult() : null;
+            PartitionResult found = partition.hasUpdate() ? partition.takeResult() : null;
             if (found != null)
-                answers.add(new PartitionResult(partition.id, found));
+                answers.add(found);
         }
         read.clear();
         foundBytes = 0;

@@ -18,6 +18,7 @@ final class CopySpeed {
     /** A response that takes this long halves that weight, since a slow follower has few of them. */
     private static final long HALVING_MS = 500;
 
+    private long sentOffset;
     private long sentMs;
     private int sentBytes;
     private float bytes;
@@ -25,23 +26,29 @@ final class CopySpeed {
     private boolean isDistant;
 
     /**
-     * @param responseBytes of all partitions in the response
+     * @param offset where the records begin
+     * @param responseBytes of all partitions in the responses in flight
      * @param requestedBytes the most that the follower would have taken of this partition
      */
-    void sent(int responseBytes, int requestedBytes, long nowMs) {
+    void sent(long offset, int responseBytes, int requestedBytes, long nowMs) {
+        sentOffset = offset;
         sentMs = nowMs;
         sentBytes = responseBytes;
         isDistant = requestedBytes > DISTANT_FETCH_BYTES;
     }
 
-    /** Returns for how long the records of the last response have not been reported; 0 if they have. */
+    boolean isMeasuring() {
+        return sentBytes > 0;
+    }
+
+    /** Returns for how long the records of the measured response have not been reported; 0 if they have. */
     long outstandingMs(long nowMs) {
         return sentBytes == 0 ? 0 : nowMs - sentMs;
     }
 
     /** Called when the follower reports more records than before. */
-    void acknowledged(long nowMs) {
-        if (sentBytes == 0)
+    void acknowledged(long fetchOffset, long nowMs) {
+        if (sentBytes == 0 || fetchOffset <= sentOffset)
             return;
         float decay = DECAY * HALVING_MS / (HALVING_MS + nowMs - sentMs);
         bytes = bytes * decay + sentBytes;

@@ -207,13 +207,17 @@ public final class IsrTracker {
         return true;
     }
 
-    /** Records that a follower was sent records, as {@link CopySpeed#sent}. */
-    public void sent(int brokerId, int responseBytes, int requestedBytes) {
+    /**
+     * Records that a follower was sent records, as {@link CopySpeed#sent}. Of several pieces in flight, one at a time is
+     * measured.
+     */
+    public void sent(int brokerId, long offset, int responseBytes, int requestedBytes) {
         ReplicaProgress follower = followers.find(brokerId);
         if (follower == null)
             return;
         long nowMs = context.nowMs();
-        follower.speed().sent(responseBytes, requestedBytes, nowMs);
+        if (offset <= follower.logEndOffset() || !follower.speed().isMeasuring())
+            follower.speed().sent(offset, responseBytes, requestedBytes, nowMs);
         context.transfers().sent(follower, responseBytes, context.window().isSaturated(), nowMs);
     }
 

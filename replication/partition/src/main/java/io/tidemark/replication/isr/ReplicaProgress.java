@@ -93,7 +93,7 @@ final class ReplicaProgress {
         lastCaughtUpMs = Math.max(lastCaughtUpMs, earlierEnds.removeReached(fetchOffset));
         if (fetchOffset > logEndOffset) {
             lastAdvanceMs = nowMs;
-            speed.acknowledged(nowMs);
+            speed.acknowledged(fetchOffset, nowMs);
         }
         brokerEpoch = epoch;
         logEndOffset = fetchOffset;

@@ -331,8 +331,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     }
 
     /** As {@link Partition#sentToFollower}. */
-    void sent(int brokerId, int bytes, int responseBytes, int requestedBytes) {
-        isr.sent(brokerId, responseBytes, requestedBytes);
+    void sent(int brokerId, long offset, int bytes, int responseBytes, int requestedBytes) {
+        isr.sent(brokerId, offset, responseBytes, requestedBytes);
         if (isr.isCatchingUp(brokerId)) {
             gate.setCatchingUp(countCatchingUp());
             gate.sentToCatchUp(bytes);

@@ -118,6 +118,11 @@ public final class Partition {
         return now == null ? 0 : local.minInsyncReplicas(now.replicas().size());
     }
 
+    /** Returns whether a replica counts only as far as it has flushed ({@code flush.messages=1}). */
+    public boolean flushesEveryRecord() {
+        return local.log().config().flushing().messages() == 1;
+    }
+
     /** The progress of its followers; empty unless it leads. */
     public List<FollowerView> followers() {
         context.shard().requireOwner(this);
@@ -299,13 +304,14 @@ public final class Partition {
     /**
      * Called when a follower is sent records, to measure how fast it copies.
      *
+     * @param offset where the records begin
      * @param bytes the records of this partition
-     * @param responseBytes the records of all partitions of the shard in that response
-     * @param requestedBytes the most that it would have taken of this partition
+     * @param responseBytes the records of all partitions of the shard in that response, and in those in flight before it
+     * @param requestedBytes the most that it would have taken of this partition in those responses
      */
-    public void sentToFollower(int brokerId, int bytes, int responseBytes, int requestedBytes) {
+    public void sentToFollower(int brokerId, long offset, int bytes, int responseBytes, int requestedBytes) {
         if (role.get() instanceof Leader leader)
-            leader.sent(brokerId, bytes, responseBytes, requestedBytes);
+            leader.sent(brokerId, offset, bytes, responseBytes, requestedBytes);
     }
 
     /**

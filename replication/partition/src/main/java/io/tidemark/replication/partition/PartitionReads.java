@@ -111,12 +111,14 @@ final class PartitionReads {
 
     private static FetchedPartition readAll(LocalReplica local, PartitionFetch fetch, long end,
             boolean atLeastOneBatch) throws DamagedLogException {
+        PartitionLog log = local.log();
+        long offset = fetch.isPipelined() ? fetch.sendOffset() : fetch.fetchOffset();
         // Under load most partitions of a follower's session find the response full, and need no lookup for that.
-        if (fetch.maxBytes() == 0 && !atLeastOneBatch && fetch.fetchOffset() < end
-                && fetch.fetchOffset() >= local.log().logStartOffset())
+        if (fetch.maxBytes() == 0 && !atLeastOneBatch && offset < end && offset >= log.logStartOffset())
             return answer(local, fetch, end, Nothing.BATCH_TOO_LARGE);
         return answer(local, fetch, end,
-                local.log().read(fetch.fetchOffset(), end, fetch.maxBytes(), atLeastOneBatch));
+                fetch.isPipelined() ? log.readWholeBatches(offset, end, fetch.maxBytes(), atLeastOneBatch)
+                        : log.read(offset, end, fetch.maxBytes(), atLeastOneBatch));
     }
 
     private static FetchedPartition readRecords(LocalReplica local, PartitionFetch fetch, long end,

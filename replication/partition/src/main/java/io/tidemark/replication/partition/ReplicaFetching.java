@@ -37,6 +37,14 @@ public final class ReplicaFetching {
                 : null;
     }
 
+    /** As {@link #nextFetch}, after writing the batches of an earlier response in this turn. */
+    public @Nullable FetchPosition writeStaged() {
+        shard.requireOwner(local.id());
+        if (role.get() instanceof Follower follower)
+            role.guarded(follower::endTurn);
+        return nextFetch();
+    }
+
     /** Returns for how many milliseconds its disk or the throttle suspends its fetches, or 0. */
     public long throttledMs() {
         if (!(role.get() instanceof Follower follower))

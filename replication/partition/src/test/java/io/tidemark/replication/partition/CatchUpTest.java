@@ -20,7 +20,7 @@ class CatchUpTest {
             new TestWrite(it.partition, 1, BATCH_BYTES).admit(it);
             it.followerFetches(2, it.log.logEndOffset(), 1);
             it.followerFetches(3, copied++, 1);
-            it.run(() -> it.partition.sentToFollower(3, BATCH_BYTES, BATCH_BYTES, BATCH_BYTES));
+            it.run(() -> it.partition.sentToFollower(3, 0, BATCH_BYTES, BATCH_BYTES, BATCH_BYTES));
             it.passMs(1_000 / BATCHES_PER_SECOND);
         }
         return it.log.logEndOffset() - before;

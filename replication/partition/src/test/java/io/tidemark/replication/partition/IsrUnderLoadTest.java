@@ -70,7 +70,7 @@ class IsrUnderLoadTest {
         it.lead(1, 1, 2, 3);
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
         it.followerFetches(2, 1, 1);
-        it.run(() -> it.partition.sentToFollower(3, MIB, MIB, MIB));
+        it.run(() -> it.partition.sentToFollower(3, 0, MIB, MIB, MIB));
         it.passMs(2_400);
         assertThat(it.proposed).isEmpty();
         it.passMs(200);
@@ -115,7 +115,7 @@ class IsrUnderLoadTest {
     void followerHasMoreTimeWhileTheOtherIsSlowToo() {
         it.lead(1, 1, 2, 3);
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
-        it.run(() -> it.partition.sentToFollower(2, 100, 100, MIB));
+        it.run(() -> it.partition.sentToFollower(2, 0, 100, 100, MIB));
         it.passMs(200);
         it.followerFetches(2, 1, 1);
         assertBroker3LeavesAfter(1_400, () -> {});
@@ -126,7 +126,7 @@ class IsrUnderLoadTest {
         it.lead(1, 1, 2);
         it.isSessionExpired = true;
         TestWrite write = new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
-        it.run(() -> it.partition.sentToFollower(2, MIB, MIB, MIB));
+        it.run(() -> it.partition.sentToFollower(2, 0, MIB, MIB, MIB));
         it.passMs(2_400);
         assertThat(write.results.isWaiting()).isTrue();
         it.passMs(200);
@@ -139,7 +139,7 @@ class IsrUnderLoadTest {
         for (int i = 0; i < 10; i++)
             new TestWrite(it.partition, 1, 1_000_000).admit(it);
         it.followerFetches(2, it.log.logEndOffset(), 1);
-        it.run(() -> it.partition.sentToFollower(3, MIB, MIB, MIB));
+        it.run(() -> it.partition.sentToFollower(3, 0, MIB, MIB, MIB));
         assertBroker3LeavesAfter(8_000, () -> {});
     }
 
@@ -231,8 +231,8 @@ class IsrUnderLoadTest {
         for (int i = 0; i < 100; i++)
             new TestWrite(it.partition, 1, 1_000_000).admit(it);
         for (int offset = 1; offset <= 15_000 / 400; offset++) {
-            it.run(() -> it.partition.sentToFollower(2, MIB, MIB, MIB));
-            it.run(() -> it.partition.sentToFollower(3, MIB, MIB, fetchBytesOfBroker3));
+            it.run(() -> it.partition.sentToFollower(2, 0, MIB, MIB, MIB));
+            it.run(() -> it.partition.sentToFollower(3, 0, MIB, MIB, fetchBytesOfBroker3));
             it.passMs(msOfBroker2);
             it.followerFetches(2, it.log.logEndOffset(), 1);
             waitForBroker3.accept(400 - msOfBroker2);

@@ -15,7 +15,7 @@ class SlowLinksTest {
     private final OneReplica it = new OneReplica();
 
     private void sendTo(int broker, int bytes) {
-        it.run(() -> it.partition.sentToFollower(broker, bytes, bytes, MIB));
+        it.run(() -> it.partition.sentToFollower(broker, 0, bytes, bytes, MIB));
     }
 
     private void produceAndWait() {
@@ -120,7 +120,7 @@ class SlowLinksTest {
         flood(10);
         long appended = it.log.logEndOffset();
         for (int second = 0; second < 4; second++) {
-            it.run(() -> other.sentToFollower(2, MIB, MIB, MIB));
+            it.run(() -> other.sentToFollower(2, 0, MIB, MIB, MIB));
             it.passMs(1_000);
         }
         assertThat(it.log.logEndOffset()).isEqualTo(appended);

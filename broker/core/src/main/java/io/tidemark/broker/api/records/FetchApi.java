@@ -12,6 +12,7 @@ import io.tidemark.broker.fetch.FetchConnections;
 import io.tidemark.broker.fetch.FetchKey;
 import io.tidemark.broker.fetch.FetchSession;
 import io.tidemark.broker.fetch.FetchSessionFactory;
+import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -20,7 +21,6 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.request.ConsumerLocation;
 import io.tidemark.replication.request.FetchReader;
-import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +119,11 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     @Override
     public void handle(ApiRequest<FetchRequestData> request, Responder<FetchResponseData> responder) {
         ConnectionFetches fetches = connections.of(request.connection());
-        fetches.add(new FetchTask(fetches, request, responder));
+        FetchTask task = new FetchTask(fetches, request, responder);
+        if (PipelineFields.inFlight(request.body()) > 0)
+            fetches.addPipelined(task);
+        else
+            fetches.add(task);
     }
 
     /** One request, from its turn on its connection to its response. */
@@ -168,9 +172,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             List<FetchSession.SessionResult> answers = new ArrayList<>();
             for (FetchTopic topic : body.topics()) {
                 for (FetchPartition each : topic.partitions())
-                    answers.add(new FetchSession.SessionResult(
-                            key(topic.topicId(), topic.topic(), each.partition()),
-                            FetchedPartition.failed(Errors.INVALID_REQUEST), false));
+                    answers.add(FetchSession.SessionResult.failed(
+                            key(topic.topicId(), topic.topic(), each.partition()), Errors.INVALID_REQUEST));
             }
             respond(FetchMetadata.INVALID_SESSION_ID, answers);
         }
@@ -297,7 +300,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             int atLeast = Math.min(body.minBytes(), atMost);
             FetchParams params = replica() < 0 ? new FetchParams(atLeast, atMost, maxWaitMs)
                     : new FetchParams(atLeast, atMost, maxWaitMs,
-                            looksAtRacks ? 0 : FOLLOWER_HW_WAIT_MS);
+                            looksAtRacks ? 0 : FOLLOWER_HW_WAIT_MS)
+                            .withInFlight(PipelineFields.inFlight(body));
             from.fetch(params, answers -> {
                 if (isSessionless)
                     from.close();
@@ -309,7 +313,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
             FetchResponseBuilder builder = new FetchResponseBuilder(view, request.version(),
                     reader(NO_OFFSET));
-            complete(builder.build(sessionId, answers));
+            complete(PipelineFields.answer(body, builder.build(sessionId, answers), answers));
         }
 
         @Override

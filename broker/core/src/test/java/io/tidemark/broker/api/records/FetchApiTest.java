@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.api.TestRequests;
+import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
 import io.tidemark.common.port.MemoryBudget;
@@ -392,6 +393,29 @@ class FetchApiTest {
         PartitionData consumers = only(fetch(request(0, SINGLE, at(0, 0))));
         assertThat(consumers.highWatermark()).isEqualTo(1);
         assertThat(bytes(consumers)).isPositive();
+    }
+
+    @Test
+    void pipelinedFetchEndsTheWaitOfTheOneBefore() throws Exception {
+        id = broker.topicOn("r", TestBroker.SELF, TestBroker.OTHER);
+        FetchRequestData offer = asFollower(at(0, 0)).setSessionEpoch(FIRST);
+        PipelineFields.offer(offer);
+        FetchResponseData opened = fetch(offer);
+        assertThat(PipelineFields.isAccepted(opened)).isTrue();
+        for (int epoch = 1; epoch <= 2; epoch++) {
+            FetchRequestData next = asFollower(at(0, 0)).setSessionId(opened.sessionId())
+                    .setSessionEpoch(epoch).setMaxWaitMs(NO_TIMEOUT_MS);
+            PipelineFields.setInFlight(next, epoch);
+            send(LATEST, next);
+        }
+        assertThat(receive().sessionId()).isEqualTo(opened.sessionId());
+    }
+
+    @Test
+    void consumerCannotPipeline() throws Exception {
+        FetchRequestData offer = request(0, FIRST, at(0, 0));
+        PipelineFields.offer(offer);
+        assertThat(PipelineFields.isAccepted(fetch(offer))).isFalse();
     }
 
     private FetchRequestData asFollower(FetchPartition partition) {

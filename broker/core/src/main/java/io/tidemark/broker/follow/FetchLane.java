@@ -15,6 +15,11 @@ enum FetchLane {
         this.weight = weight;
     }
 
+    /** Nobody waits for a follower that catches up, and the leader lets it join when it is only one fetch behind. */
+    boolean mayPipeline() {
+        return this != CATCHING_UP;
+    }
+
     /** The relative size of its growing fetches. */
     int weight() {
         return weight;

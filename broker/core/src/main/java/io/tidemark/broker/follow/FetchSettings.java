@@ -86,6 +86,12 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
                 growth);
     }
 
+    /** Returns the settings for one of several fetches that share the size of a response. */
+    FetchSettings splitOver(int fetches) {
+        return new FetchSettings(maxWaitMs, minBytes, maxBytes / fetches, maxPartitionBytes, maxBackoffMs,
+                growth);
+    }
+
     int maxBytesOf(FetchLane lane) {
         return lane == FetchLane.CATCHING_UP ? growth.catchingUpBytes() : maxBytes;
     }

@@ -1,16 +1,22 @@
 package io.tidemark.broker.follow;
 
 import io.tidemark.common.port.Clock;
-import java.util.Arrays;
 
 /**
- * Chooses the sizes of one fetcher's requests. The link is idle for one round trip between two responses, so a fetch
- * grows until it takes several round trips, its write included. It grows no further, since the shard writes it in one
- * piece, and the leader learns nothing of the follower meanwhile. Owned by the shard.
+ * Chooses the sizes of one fetcher's requests. The link is idle for one round trip between two plain fetches, so such a
+ * fetch grows until it takes several round trips, its write included. It grows no further, since the shard writes it in
+ * one piece, and the leader learns nothing of the follower meanwhile. Pipelined fetches grow only until they fill the
+ * link. Owned by the shard.
  */
 final class FetchSizer {
     /** The smallest growing fetch. Reading and writing it takes a shard about a millisecond. */
     static final int MIN_BYTES = 1 << 20;
+
+    /** A pipelined fetch that takes more round trips than this shows that the link is full, or that it is too large. */
+    private static final double ROUND_TRIPS_PER_PIECE = 1.5;
+
+    /** Pieces change by this part of their size, which is small since several are in flight before it has an effect. */
+    private static final int PIECE_STEP_ONE_IN = 8;
 
     private static final int ROUND_TRIPS_PER_FETCH = 4;
     private static final long MIN_FETCH_NANOS = 4_000_000;
@@ -22,28 +28,19 @@ final class FetchSizer {
     /** Beyond this round-trip time the leader need not collect batches, and an empty response would waste a round trip. */
     private static final long DISTANT_NANOS = 5_000_000;
 
-    private static final long PROBE_INTERVAL_NANOS = 250_000_000;
-    private static final int PROBES = 4;
-
     private final FetchSettings settings;
     private final FetchLane lane;
     private final Clock clock;
-
-    /** The last round-trip times. The shortest counts, since the others include waits for a busy shard. */
-    private final long[] probedNanos = new long[PROBES];
-    private long probes;
-    private long roundTripNanos;
-    private long nextProbeNanos;
+    private final RoundTripTime roundTrip;
     private long sentNanos;
     private int receivedBytes;
     private int size;
 
-    FetchSizer(FetchSettings settings, FetchLane lane, Clock clock) {
+    FetchSizer(FetchSettings settings, FetchLane lane, RoundTripTime roundTrip, Clock clock) {
         this.settings = settings;
         this.lane = lane;
         this.clock = clock;
-        Arrays.fill(probedNanos, Long.MAX_VALUE);
-        nextProbeNanos = clock.monotonicNanos();
+        this.roundTrip = roundTrip;
     }
 
     /** Counts records of the last request's response. */
@@ -51,52 +48,66 @@ final class FetchSizer {
         receivedBytes += bytes;
     }
 
-    /** Returns whether the round-trip time should be measured before the next request. It matters only under load. */
-    boolean isProbeDue() {
-        return isThroughputHigh() && clock.monotonicNanos() - nextProbeNanos >= 0;
-    }
-
-    /** Starts to measure the round-trip time, and returns what must run when the leader has answered. */
-    Runnable startProbe() {
-        long startNanos = clock.monotonicNanos();
-        nextProbeNanos = startNanos + PROBE_INTERVAL_NANOS;
-        return () -> {
-            probedNanos[(int) (probes++ % PROBES)] = clock.monotonicNanos() - startNanos;
-            roundTripNanos = Arrays.stream(probedNanos).min().orElseThrow();
-        };
-    }
-
-    private boolean isThroughputHigh() {
+    boolean isThroughputHigh() {
         return receivedBytes >= FetchSettings.HIGH_THROUGHPUT_BYTES;
     }
 
     /**
-     * Returns the settings for a request that is sent now.
+     * Returns the settings for a plain fetch that is sent now.
      *
      * @param memoryBytes the fetcher's part of the memory for growing fetches
      */
     FetchSettings next(long memoryBytes) {
         FetchSettings next = lane == FetchLane.LIGHT ? settings : settings.grownTo(resize(memoryBytes));
-        if (isThroughputHigh() && roundTripNanos < DISTANT_NANOS)
+        if (isThroughputHigh() && roundTrip.recentNanos() < DISTANT_NANOS)
             next = next.forHighThroughput();
         receivedBytes = 0;
         return next;
     }
 
+    /** Returns how many fetches of the smallest size fit into the fetcher's memory. */
+    int maxDepth(long memoryBytes) {
+        return lane == FetchLane.LIGHT ? Integer.MAX_VALUE
+                : Math.clamp(memoryBytes / MIN_BYTES, 1, Integer.MAX_VALUE);
+    }
+
+    /** As {@link #next}, for one of up to {@code depth} fetches in flight. */
+    FetchSettings nextPipelined(long memoryBytes, int depth) {
+        receivedBytes = 0;
+        sentNanos = clock.monotonicNanos();
+        return lane == FetchLane.LIGHT ? settings.splitOver(depth)
+                : settings.grownTo(setSize(Math.min(size, memoryBytes / depth)));
+    }
+
+    /** Adapts the size to the time that a pipelined fetch has taken. */
+    void resizePieces(int bytes, long startNanos) {
+        if (bytes < size / FULL_ONE_IN)
+            return;
+        long tookNanos = clock.monotonicNanos() - startNanos;
+        long step = size / PIECE_STEP_ONE_IN;
+        setSize(tookNanos < ROUND_TRIPS_PER_PIECE * roundTrip.shortestNanos() ? size + step : size - step);
+    }
+
     private int resize(long memoryBytes) {
         long nowNanos = clock.monotonicNanos();
+        long targetNanos = lane.weight() * targetNanos(roundTrip.recentNanos());
         double factor = receivedBytes < size / FULL_ONE_IN ? 1
-                : Math.clamp(targetNanos() / (double) Math.max(1, nowNanos - sentNanos), 0.5, 2);
+                : Math.clamp(targetNanos / (double) Math.max(1, nowNanos - sentNanos), 0.5, 2);
         sentNanos = nowNanos;
-        long wanted = Math.max(Math.min((long) (size * factor), memoryBytes),
-                (long) MIN_BYTES * lane.weight());
+        return setSize(Math.min((long) (size * factor), memoryBytes));
+    }
+
+    /** Sets the size within the limits of the lane, and returns the bytes to ask for. */
+    private int setSize(long bytes) {
+        long wanted = Math.max(bytes, (long) MIN_BYTES * lane.weight());
         size = (int) Math.min(wanted, settings.maxBytesOf(lane));
         // Clients' largest batches have just under 1 MiB, and the part of a batch that ends a response is sent again.
         return size > MIN_BYTES ? size - size % MIN_BYTES : size;
     }
 
-    private long targetNanos() {
-        return lane.weight() * Math.clamp(ROUND_TRIPS_PER_FETCH * roundTripNanos, MIN_FETCH_NANOS,
+    /** Returns how long the records that are in flight at once may take to arrive. */
+    static long targetNanos(long roundTripNanos) {
+        return Math.clamp(ROUND_TRIPS_PER_FETCH * roundTripNanos, MIN_FETCH_NANOS,
                 Math.max(MAX_FETCH_NANOS, 2 * roundTripNanos));
     }
 }

@@ -19,6 +19,9 @@ final class FollowerFetchSession {
     private int id = FetchMetadata.INVALID_SESSION_ID;
     private int nextEpoch = FetchMetadata.INITIAL_EPOCH;
 
+    /** Whether the request that creates the session is unanswered. */
+    private boolean isOpening;
+
     /** Returns whether the next request creates the session, and so must contain all partitions. */
     boolean isNew() {
         return nextEpoch == FetchMetadata.INITIAL_EPOCH;
@@ -42,9 +45,12 @@ final class FollowerFetchSession {
      */
     void begin(FetchRequestData request, Map<PartitionKey, FetchPosition> positions,
             Collection<PartitionKey> gone, int maxPartitionBytes) {
-        if (isNew())
-            known.clear();
         request.setSessionId(id).setSessionEpoch(nextEpoch);
+        isOpening = isNew();
+        if (isOpening)
+            known.clear();
+        else
+            nextEpoch = FetchMetadata.nextEpoch(nextEpoch);
         Map<Uuid, FetchRequestData.FetchTopic> topics = new HashMap<>();
         positions.forEach((key, position) -> {
             known.add(key);
@@ -83,12 +89,16 @@ final class FollowerFetchSession {
      */
     void answered(int sessionId) {
         id = sessionId;
-        nextEpoch = sessionId == FetchMetadata.INVALID_SESSION_ID ? FetchMetadata.INITIAL_EPOCH
-                : FetchMetadata.nextEpoch(nextEpoch);
+        if (sessionId == FetchMetadata.INVALID_SESSION_ID)
+            nextEpoch = FetchMetadata.INITIAL_EPOCH;
+        else if (isOpening)
+            nextEpoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
+        isOpening = false;
     }
 
     /** Ends the session. The next request creates a new one, which lets the leader drop this one. */
     void end() {
+        isOpening = false;
         nextEpoch = FetchMetadata.INITIAL_EPOCH;
         known.clear();
     }

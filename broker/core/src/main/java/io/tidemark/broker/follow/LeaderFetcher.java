@@ -1,21 +1,11 @@
 package io.tidemark.broker.follow;
 
+import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
-import io.tidemark.replication.checkpoint.EpochEndOffset;
-import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.request.FetchPosition;
-import io.tidemark.replication.request.LeaderResponse;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -23,7 +13,6 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +26,6 @@ final class LeaderFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
     private static final short VERSION = ApiKeys.FETCH.latestVersion(false);
     private static final short PING_VERSION = 0;
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /** What a fetcher tells those of its shard. */
     interface Owner {
@@ -60,90 +48,58 @@ final class LeaderFetcher {
         void idle();
     }
 
-    /** A partition for which this fetcher fetches. */
-    private static final class Followed {
-        private final PartitionKey key;
-        private Partition partition;
-
-        /** The position in the last request. */
-        private @Nullable FetchPosition requested;
-        private int failures;
-
-        Followed(PartitionKey key, Partition partition) {
-            this.key = key;
-            this.partition = partition;
-        }
-    }
-
     private final ShardFetchers.Context context;
     private final int leader;
     private final FetchLane lane;
     private final FetchSettings settings;
     private final FetchSizer sizer;
     private final Owner owner;
-    private final Map<PartitionKey, Followed> followed = new LinkedHashMap<>();
-    private final Set<PartitionKey> ready = new LinkedHashSet<>();
-    private final Set<PartitionKey> toForget = new LinkedHashSet<>();
-
-    /** Throttled partitions; all of them are retried when the first one is due. */
-    private final Set<PartitionKey> throttled = new LinkedHashSet<>();
+    private final RoundTripTime roundTrip;
+    private final FetchPipeline pipeline;
+    private final FollowedPartitions partitions;
     private final FollowerFetchSession session = new FollowerFetchSession();
     private @Nullable RequestLink link;
     private long epochOfLink;
     private int failures;
     private boolean isBackingOff;
-    private boolean isInFlight;
     private boolean hasNudged;
     private boolean isSendScheduled;
-    private long resumeMs = Long.MAX_VALUE;
+    private boolean isExtraScheduled;
     private boolean isClosed;
-
-    /** Whether the leader refuses this broker for lack of a right; logged once, until it no longer does. */
-    private boolean isRefused;
 
     LeaderFetcher(ShardFetchers.Context context, int leader, FetchLane lane, Owner owner) {
         this.context = context;
         this.leader = leader;
         this.lane = lane;
         this.settings = context.settings();
-        this.sizer = new FetchSizer(settings, lane, context.clock());
         this.owner = owner;
+        roundTrip = new RoundTripTime(context.clock());
+        sizer = new FetchSizer(settings, lane, roundTrip, context.clock());
+        pipeline = new FetchPipeline(roundTrip, context.clock());
+        partitions = new FollowedPartitions(context, leader, lane, owner, session, pipeline, this::sendSoon);
     }
 
     /** Whether it fetches for no partition. */
     boolean isIdle() {
-        return followed.isEmpty();
+        return partitions.size() == 0;
     }
 
     // ---- what to fetch
 
-    /** Schedules a fetch for a partition that follows this leader and has a new position. */
+    /** As {@link FollowedPartitions#ready}. */
     void ready(PartitionKey key, Partition partition) {
-        if (isClosed)
-            return;
-        followed.computeIfAbsent(key, _ -> new Followed(key, partition)).partition = partition;
-        ready.add(key);
-        sendSoon();
+        if (!isClosed)
+            partitions.ready(key, partition);
     }
 
-    /** Removes a partition because another fetcher has it now. */
+    /** As {@link FollowedPartitions#forget}. */
     void forget(PartitionKey key) {
-        ready.remove(key);
-        throttled.remove(key);
-        if (followed.remove(key) != null)
-            toForget.add(key);
-        if (followed.isEmpty())
-            sendSoon();
+        partitions.forget(key);
     }
 
-    /** Has the next request hand over a topic's partitions that belong in another lane, also the idle ones. */
+    /** As {@link FollowedPartitions#checkLanes}. */
     void checkLanes(Uuid topicId) {
-        followed.keySet().stream().filter(key -> key.topicId().equals(topicId)).forEach(ready::add);
-    }
-
-    private void drop(Followed gone) {
-        forget(gone.key);
-        owner.lost(gone.key);
+        partitions.checkLanes(topicId);
     }
 
     // ---- requests
@@ -159,9 +115,9 @@ final class LeaderFetcher {
     }
 
     private void send() {
-        if (followed.isEmpty())
+        if (isIdle())
             rest();
-        if (isClosed || isBackingOff || followed.isEmpty())
+        if (isClosed || isBackingOff || isIdle())
             return;
         RequestLink open = link;
         if (open != null && epochOfLink != context.brokerEpoch().getAsLong()) {
@@ -181,10 +137,8 @@ final class LeaderFetcher {
      * it would otherwise try to reach a dead broker for ever.
      */
     private void connectIfNeeded() {
-        List<Followed> gone = followed.values().stream().filter(each -> !isFollowing(each.partition))
-                .toList();
-        gone.forEach(this::drop);
-        if (followed.isEmpty())
+        partitions.dropLost();
+        if (isIdle())
             rest();
         else
             connect();
@@ -200,27 +154,51 @@ final class LeaderFetcher {
     }
 
     private void send(RequestLink open) {
-        if (isInFlight) {
+        long memoryBytes = owner.memoryBytes();
+        int depth = session.isNew() ? 1 : Math.min(pipeline.maxDepth(), sizer.maxDepth(memoryBytes));
+        if (!pipeline.hasRoom(depth)) {
             nudge(open);
             return;
         }
-        if (sizer.isProbeDue()) {
-            Runnable answered = sizer.startProbe();
+        if (pipeline.size() == 0 || partitions.isAnyReady() || pipeline.takeExtra())
+            fetch(open, depth, memoryBytes);
+        if (pipeline.wantsExtra())
+            scheduleExtra();
+    }
+
+    private void fetch(RequestLink open, int depth, long memoryBytes) {
+        if ((sizer.isThroughputHigh() || pipeline.needsRoundTripTime()) && roundTrip.isProbeDue()) {
+            Runnable answered = roundTrip.startProbe();
             open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> answered.run());
         }
-        FetchRequestData request = request();
+        FetchRequestData request = request(
+                depth == 1 ? sizer.next(memoryBytes) : sizer.nextPipelined(memoryBytes, depth));
         if (session.isEmpty()) {
             session.end();
             return;
         }
-        isInFlight = true;
+        pipeline.sent(depth > 1);
+        if (depth > 1)
+            PipelineFields.setInFlight(request, pipeline.size());
+        else if (session.isNew() && lane.mayPipeline())
+            PipelineFields.offer(request);
         hasNudged = false;
         open.send(VERSION, request, this::answered);
     }
 
-    /** Sends a small request that makes the leader answer the pending fetch at once. */
+    private void scheduleExtra() {
+        if (isExtraScheduled)
+            return;
+        isExtraScheduled = true;
+        context.shard().schedule(pipeline.msUntilExtra(), () -> {
+            isExtraScheduled = false;
+            sendSoon();
+        });
+    }
+
+    /** Sends a small request that makes the leader answer the only pending fetch at once. */
     private void nudge(RequestLink open) {
-        if (hasNudged || ready.isEmpty() || !open.canSend())
+        if (hasNudged || pipeline.size() > 1 || !partitions.isAnyReady() || !open.canSend())
             return;
         hasNudged = true;
         open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> {
@@ -228,107 +206,21 @@ final class LeaderFetcher {
         });
     }
 
-    private FetchRequestData request() {
-        FetchSettings now = sizer.next(owner.memoryBytes());
+    private FetchRequestData request(FetchSettings now) {
         FetchRequestData request = new FetchRequestData()
                 .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(context.brokerId())
                         .setReplicaEpoch(epochOfLink))
                 .setMaxWaitMs(now.maxWaitMs())
                 .setMinBytes(now.minBytes())
                 .setMaxBytes(now.maxBytes());
-        if (session.isNew()) {
-            ready.addAll(followed.keySet());
-            toForget.clear();
-        }
-        Set<PartitionKey> returned = takeReturned();
-        session.begin(request, positions(), toForget, now.maxPartitionBytes());
-        ready.clear();
-        toForget.clear();
-        if (ready.addAll(returned))
-            sendSoon();
+        partitions.addChanges(request, now.maxPartitionBytes());
         return request;
-    }
-
-    /**
-     * Removes from the ready partitions those that the leader must forget before this request can add them again. If
-     * they came back at the same position, the leader would not repeat offsets from a response that was ignored.
-     */
-    private Set<PartitionKey> takeReturned() {
-        Set<PartitionKey> returned = new LinkedHashSet<>();
-        for (PartitionKey key : toForget) {
-            if (session.contains(key) && ready.remove(key))
-                returned.add(key);
-        }
-        return returned;
-    }
-
-    private Map<PartitionKey, FetchPosition> positions() {
-        Map<PartitionKey, FetchPosition> positions = new LinkedHashMap<>();
-        List<Followed> gone = new ArrayList<>();
-        List<Followed> changed = new ArrayList<>();
-        for (PartitionKey key : ready) {
-            Followed each = followed.get(key);
-            if (each == null)
-                continue;
-            FetchPosition next = each.partition.fetching().nextFetch();
-            if (next != null && next.leader() == leader && owner.laneOf(key, each.partition) != lane) {
-                changed.add(each);
-            } else if (next != null && next.leader() == leader) {
-                long heldBackMs = each.partition.fetching().throttledMs();
-                if (heldBackMs > 0)
-                    suspend(each, heldBackMs);
-                else
-                    addPosition(each, next, positions);
-            } else if (!isFollowing(each.partition))
-                gone.add(each);
-        }
-        gone.forEach(this::drop);
-        changed.forEach(each -> {
-            forget(each.key);
-            owner.changedPace(each.partition);
-        });
-        return positions;
-    }
-
-    private void addPosition(Followed each, FetchPosition next, Map<PartitionKey, FetchPosition> positions) {
-        each.requested = next;
-        positions.put(each.key, next);
-        toForget.remove(each.key);
-        throttled.remove(each.key);
-    }
-
-    /**
-     * Removes a throttled partition from the session, since the leader would otherwise continue to send its records.
-     */
-    private void suspend(Followed each, long ms) {
-        toForget.add(each.key);
-        throttled.add(each.key);
-        long dueMs = context.clock().monotonicMs() + ms;
-        if (dueMs >= resumeMs)
-            return;
-        resumeMs = dueMs;
-        context.shard().schedule(ms, () -> resumeThrottled(dueMs));
-    }
-
-    private void resumeThrottled(long dueMs) {
-        if (dueMs != resumeMs)
-            return;
-        resumeMs = Long.MAX_VALUE;
-        ready.addAll(throttled);
-        throttled.clear();
-        if (!ready.isEmpty())
-            sendSoon();
-    }
-
-    private boolean isFollowing(Partition partition) {
-        PartitionRegistration known = partition.registration();
-        return !partition.isOffline() && known != null && known.leader() == leader;
     }
 
     // ---- responses
 
     private void answered(ApiMessage message) {
-        isInFlight = false;
+        FetchPipeline.SentFetch fetch = pipeline.answered();
         failures = 0;
         context.contact().answered(leader);
         FetchResponseData response = (FetchResponseData) message;
@@ -339,76 +231,15 @@ final class LeaderFetcher {
             backOff(++failures);
             return;
         }
+        if (session.isNew() && PipelineFields.isAccepted(response))
+            pipeline.enable();
         session.answered(response.sessionId());
-        for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
-            for (FetchResponseData.PartitionData each : topic.partitions()) {
-                Followed entry = followed.get(new PartitionKey(topic.topicId(), each.partitionIndex()));
-                if (entry != null)
-                    answered(entry, each);
-            }
-        }
+        int bytes = partitions.answered(fetch, response);
+        sizer.received(bytes);
+        if (fetch.isPipelined())
+            sizer.resizePieces(bytes, fetch.sentNanos());
+        pipeline.received(fetch, bytes);
         sendSoon();
-    }
-
-    private void answered(Followed entry, FetchResponseData.PartitionData data) {
-        FetchPosition position = entry.requested;
-        if (position == null)
-            return;
-        LeaderResponse leaderResponse = answer(data);
-        sizer.received(leaderResponse.records().remaining());
-        owner.received(entry.key, leaderResponse.records().remaining());
-        boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
-        boolean isStuck = goOn
-                && (leaderResponse.records().hasRemaining() || leaderResponse.diverging() != null)
-                && position.equals(entry.partition.fetching().nextFetch());
-        if (leaderResponse.error() != Errors.NONE || isStuck) {
-            failed(entry, leaderResponse.error());
-            return;
-        }
-        entry.failures = 0;
-        isRefused = false;
-        if (goOn)
-            ready.add(entry.key);
-    }
-
-    private static LeaderResponse answer(FetchResponseData.PartitionData data) {
-        FetchResponseData.EpochEndOffset diverging = data.divergingEpoch();
-        ByteBuffer records = data.records() instanceof MemoryRecords inMemory ? inMemory.buffer().duplicate()
-                : NOTHING;
-        return new LeaderResponse(Errors.forCode(data.errorCode()), data.highWatermark(),
-                data.logStartOffset(),
-                diverging.epoch() < 0 ? null
-                        : new EpochEndOffset(diverging.epoch(), diverging.endOffset()),
-                records);
-    }
-
-    /**
-     * Removes the partition from the session for a backoff time: with an erroneous partition in it, the leader would
-     * answer every fetch at once.
-     */
-    private void failed(Followed entry, Errors error) {
-        ready.remove(entry.key);
-        if (!isFollowing(entry.partition)) {
-            drop(entry);
-            return;
-        }
-        toForget.add(entry.key);
-        entry.failures++;
-        LOG.debug("Broker {} returned {} for {} at {}", leader, error, entry.partition, entry.requested);
-        if (error == Errors.TOPIC_AUTHORIZATION_FAILED && !isRefused) {
-            isRefused = true;
-            LOG.error(
-                    "Broker {} denied replica fetches from this broker: grant the principal of this broker"
-                            + " ClusterAction on the cluster, or add it to super.users of all nodes",
-                    leader);
-        }
-        context.shard().schedule(settings.backoffMs(entry.failures), () -> retry(entry));
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    private void retry(Followed entry) {
-        if (followed.get(entry.key) == entry)
-            ready(entry.key, entry.partition);
     }
 
     // ---- the connection
@@ -453,7 +284,8 @@ final class LeaderFetcher {
 
     private void disconnected() {
         link = null;
-        isInFlight = false;
+        pipeline.reset();
+        roundTrip.disconnected();
         session.end();
     }
 
@@ -474,7 +306,7 @@ final class LeaderFetcher {
 
     @Override
     public String toString() {
-        return "the fetcher of %d partitions in lane %s from broker %d".formatted(followed.size(), lane,
+        return "the fetcher of %d partitions in lane %s from broker %d".formatted(partitions.size(), lane,
                 leader);
     }
 }

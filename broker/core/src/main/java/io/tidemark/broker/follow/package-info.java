@@ -12,10 +12,14 @@
  * followers in the ISR, for those of them that are written to heavily, and for those that copy a log or return after a
  * crash. The fetches of the last two grow with the round-trip time ({@link io.tidemark.broker.follow.FetchSizer}).
  *
- * <p><b>One request in flight.</b> A fetcher has one Fetch in flight, which the leader answers when there are new
+ * <p><b>Plain fetches.</b> A fetcher near its leader has one Fetch in flight, which the leader answers when there are new
  * records. If a partition has a new position in the meantime (after a new assignment or a finished flush), the
  * fetcher sends a small request after it: the leader answers a pending fetch as soon as another request arrives on
  * the connection.
+ *
+ * <p><b>Pipelined fetches.</b> A distant one has several in flight ({@link io.tidemark.broker.follow.FetchPipeline}), and
+ * the leader continues each partition after what it has sent. {@link io.tidemark.broker.follow.FollowedPartitions}
+ * applies a piece only if it begins at the end of the log.
  *
  * <p><b>Batching.</b> After a response with many records, the next request makes the leader wait a moment for more:
  * fewer and larger fetches and writes leave more processor time for producers. At low throughput records are fetched
@@ -31,4 +35,3 @@
 @NullMarked
 package io.tidemark.broker.follow;
 
-import org.jspecify.annotations.NullMarked;

@@ -10,16 +10,17 @@ class FetchSizerTest {
     private static final int MIB = 1 << 20;
 
     private final SimulatedClock clock = new SimulatedClock();
+    private final RoundTripTime roundTrip = new RoundTripTime(clock);
     private long memoryBytes = Long.MAX_VALUE;
 
     private FetchSizer sizer(FetchLane lane, String... settings) {
-        return new FetchSizer(FetchSettings.of(NodeConfigs.of(settings), 256 * MIB), lane, clock);
+        return new FetchSizer(FetchSettings.of(NodeConfigs.of(settings), 256 * MIB), lane, roundTrip, clock);
     }
 
     /** Copies a backlog, and returns the last request's settings. */
     private FetchSettings copy(FetchSizer sizer, int roundTripMs, int megabytesPerSecond) {
         for (int i = 0; i < 100; i++) {
-            Runnable probe = sizer.isProbeDue() ? sizer.startProbe() : () -> {};
+            Runnable probe = roundTrip.isProbeDue() ? roundTrip.startProbe() : () -> {};
             int bytes = sizer.next(memoryBytes).maxBytes();
             clock.advanceMs(roundTripMs);
             probe.run();
@@ -47,6 +48,15 @@ class FetchSizerTest {
     void fetchesStayWithinTheirMemory() {
         memoryBytes = 3 * MIB;
         assertThat(copy(sizer(FetchLane.BULK), 70, 300).maxBytes()).isEqualTo(3 * MIB);
+    }
+
+    @Test
+    void pipelinedFetchesTogetherStayWithinTheirMemory() {
+        FetchSizer bulk = sizer(FetchLane.BULK);
+        copy(bulk, 70, 300);
+        assertThat(bulk.maxDepth(3 * MIB)).isEqualTo(3);
+        assertThat(bulk.nextPipelined(10 * MIB, 5).maxBytes()).isEqualTo(2 * MIB);
+        assertThat(sizer(FetchLane.LIGHT).nextPipelined(0, 5).maxBytes()).isEqualTo(2 * MIB);
     }
 
     @Test

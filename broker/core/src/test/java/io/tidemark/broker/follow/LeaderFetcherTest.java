@@ -2,6 +2,9 @@ package io.tidemark.broker.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.fetch.FetchKey;
+import io.tidemark.broker.fetch.FetchSession.SessionResult;
+import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.image.BrokerIds;
@@ -10,6 +13,7 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.SimulatedReplicas;
+import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
@@ -24,11 +28,13 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +71,9 @@ class LeaderFetcherTest {
     private int connections;
     private int attempts;
     private int epoch;
+
+    /** How long the leader takes to answer a probe; it answers none with 0. */
+    private int roundTripMs;
 
     /** A request over the connection with this number. */
     private record SentRequest(int connection, FetchRequestData request, Consumer<ApiMessage> response) {}
@@ -186,6 +195,59 @@ class LeaderFetcherTest {
         assertThat(lastRequestAt(3).connection()).isEqualTo(light.connection());
     }
 
+    @Test
+    void piecesThatArriveInOneTurnAreAllAppended() {
+        List<SentRequest> inFlight = fillPipeline();
+        shard.run(() -> {
+            answerAt(inFlight.getFirst(), 3);
+            answerAt(inFlight.getLast(), 4);
+        });
+        passMs(1);
+        assertThat(lastRequestAt(5)).isEqualTo(requests.getLast());
+    }
+
+    @Test
+    void pieceThatDoesNotContinueTheLogIsFetchedAgainPlainly() {
+        List<SentRequest> inFlight = fillPipeline();
+        shard.run(() -> answerAt(inFlight.getFirst(), 4));
+        passMs(100);
+        shard.run(() -> answerAt(inFlight.getLast(), 5));
+        passMs(100);
+        assertThat(partition.log().logEndOffset()).isEqualTo(3);
+        assertThat(lastRequestAt(3)).isEqualTo(requests.getLast());
+        assertThat(PipelineFields.inFlight(lastRequest())).isZero();
+    }
+
+    @Test
+    void pieceOfAnEarlierLeaderEpochIsIgnored() {
+        List<SentRequest> inFlight = fillPipeline();
+        assign(LEADER);
+        passMs(1);
+        shard.run(() -> answerAt(inFlight.getFirst(), 3));
+        passMs(1);
+        assertThat(partition.log().logEndOffset()).isEqualTo(3);
+    }
+
+    /** Copies three records from a distant leader, and returns the two fetches that are in flight then. */
+    private List<SentRequest> fillPipeline() {
+        isReachable = true;
+        roundTripMs = 30;
+        passMs(2_000);
+        for (int i = 0; i < 3; i++) {
+            shard.run(() -> answerAt(requests.getLast(), partition.log().logEndOffset()));
+            passMs(roundTripMs + 1);
+        }
+        assertThat(PipelineFields.inFlight(lastRequest())).isEqualTo(2);
+        return List.copyOf(requests.subList(requests.size() - 2, requests.size()));
+    }
+
+    /** Answers with one record, as a leader that pipelines. On the shard. */
+    private void answerAt(SentRequest sent, long offset) {
+        SessionResult result = new SessionResult(new FetchKey(ID.topicId(), "", 0),
+                FetchedPartition.failed(Errors.NONE), true, offset);
+        sent.response().accept(PipelineFields.answer(sent.request(), response(offset, 100), List.of(result)));
+    }
+
     private SentRequest lastRequestAt(long offset) {
         return requests.stream().filter(each -> each.request().topics().stream()
                 .flatMap(topic -> topic.partitions().stream()).anyMatch(at -> at.fetchOffset() == offset))
@@ -204,15 +266,17 @@ class LeaderFetcherTest {
     }
 
     private void answer(SentRequest request, int bytes) {
-        long offset = partition.log().logEndOffset();
+        shard.run(() -> request.response().accept(response(partition.log().logEndOffset(), bytes)));
+        passMs(1);
+    }
+
+    private FetchResponseData response(long offset, int bytes) {
         MemoryRecords records = MemoryRecords.withRecords(offset, Compression.NONE, epoch,
                 new SimpleRecord(new byte[bytes]));
         FetchableTopicResponse topic = new FetchableTopicResponse().setTopicId(ID.topicId());
         topic.partitions().add(new PartitionData().setHighWatermark(offset).setLogStartOffset(0)
                 .setRecords(records));
-        shard.run(() -> request.response()
-                .accept(new FetchResponseData().setSessionId(1).setResponses(List.of(topic))));
-        passMs(1);
+        return new FetchResponseData().setSessionId(1).setResponses(List.of(topic));
     }
 
     private RequestLink connected(BrokerLink.Listener listener) {
@@ -233,6 +297,8 @@ class LeaderFetcherTest {
             public void send(short version, ApiMessage request, Consumer<ApiMessage> response) {
                 if (request instanceof FetchRequestData fetch)
                     requests.add(new SentRequest(number, fetch, response));
+                else if (roundTripMs > 0)
+                    shard.schedule(roundTripMs, () -> response.accept(new ApiVersionsResponseData()));
             }
 
             @Override

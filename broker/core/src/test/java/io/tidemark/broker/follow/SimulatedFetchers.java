@@ -26,7 +26,7 @@ public final class SimulatedFetchers {
     /** Returns fetchers whose responses, and each partition in them, have at most this many bytes. */
     public static SimulatedFetchers ofFixedSize(int maxWaitMs, int maxBytes) {
         return new SimulatedFetchers(new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200,
-                new FetchSettings.GrowthLimits(maxBytes, Integer.MAX_VALUE, maxBytes)));
+                new FetchSettings.GrowthLimits(maxBytes, Integer.MAX_VALUE, DIRECT_MEMORY_BYTES)));
     }
 
     public static SimulatedFetchers configuredBy(NodeConfig node) {

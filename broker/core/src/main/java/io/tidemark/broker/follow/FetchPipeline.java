@@ -1,0 +1,159 @@
+package io.tidemark.broker.follow;
+
+import io.tidemark.common.port.Clock;
+import io.tidemark.replication.fetch.ShardFetchSession;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * The fetches in flight on one connection: a plain one, or up to {@link ShardFetchSession#MAX_IN_FLIGHT} pipelined ones.
+ * The leader answers a pipelined fetch at the latest when the next arrives, so they are on the wire, spread over the
+ * round trip. Their number follows the load:
+ *
+ * <pre>
+ *   response                         fetches that follow it
+ *   records that came promptly       one that acknowledges them, and an extra one in the next gap
+ *   other records                    one
+ *   records from a congested link    one for every second response
+ *   no records                       none, unless it was the last in flight
+ * </pre>
+ *
+ * Owned by the shard.
+ */
+final class FetchPipeline {
+    /** Fetches that are closer together would cost more processor time than the wait that they save is worth. */
+    private static final long MIN_GAP_NANOS = 4_000_000;
+
+    /** A small response that takes this many round trips has waited for its records, so there are enough fetches. */
+    private static final int IDLE_ROUND_TRIPS = 2;
+
+    private static final long PAUSE_MS = 5_000;
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    record SentFetch(long number, long sentNanos, boolean isPipelined) {}
+
+    private final RoundTripTime roundTrip;
+    private final Clock clock;
+    private final Deque<SentFetch> inFlight = new ArrayDeque<>();
+    private long nextNumber;
+    private long pausedUntilMs = Long.MIN_VALUE;
+    private int extraFetches;
+    private boolean isEnabled;
+    private boolean hadRecords;
+
+    /** Whether no fetch replaces the one that was answered last. */
+    private boolean isShrinking;
+
+    FetchPipeline(RoundTripTime roundTrip, Clock clock) {
+        this.roundTrip = roundTrip;
+        this.clock = clock;
+    }
+
+    // ---- whether to pipeline
+
+    /** Called when the leader has accepted to serve pipelined fetches on this connection. */
+    void enable() {
+        isEnabled = true;
+    }
+
+    /** Returns to plain fetches for a while, because a partition cannot take one piece after the other. */
+    void pause() {
+        pausedUntilMs = clock.monotonicMs() + PAUSE_MS;
+    }
+
+    /** Returns whether records come from a leader that has not proved to be near. */
+    boolean needsRoundTripTime() {
+        return isEnabled && hadRecords && (roundTrip.shortestNanos() == 0 || gapsPerRoundTrip() > 1);
+    }
+
+    /** Returns how many fetches may be in flight; with 1 they are plain. */
+    int maxDepth() {
+        int gaps = gapsPerRoundTrip();
+        return isEnabled && gaps > 1 && clock.monotonicMs() >= pausedUntilMs ? gaps : 1;
+    }
+
+    private int gapsPerRoundTrip() {
+        return Math.clamp(roundTrip.shortestNanos() / MIN_GAP_NANOS, 1, ShardFetchSession.MAX_IN_FLIGHT);
+    }
+
+    // ---- requests
+
+    int size() {
+        return inFlight.size();
+    }
+
+    long nextNumber() {
+        return nextNumber;
+    }
+
+    /** Returns whether a fetch may be sent. A plain one is always alone. */
+    boolean hasRoom(int depth) {
+        return inFlight.isEmpty() || (inFlight.getLast().isPipelined() && size() < depth && !isShrinking);
+    }
+
+    boolean wantsExtra() {
+        return extraFetches > 0 && !inFlight.isEmpty();
+    }
+
+    /** Returns the rest of the gap after the last fetch; {@link #wantsExtra} must be true. */
+    long msUntilExtra() {
+        long dueNanos = inFlight.getLast().sentNanos() + roundTrip.shortestNanos() / gapsPerRoundTrip();
+        return Math.max(0, Math.ceilDiv(dueNanos - clock.monotonicNanos(), NANOS_PER_MS));
+    }
+
+    /** Returns whether an extra fetch is due, which the caller then sends. */
+    boolean takeExtra() {
+        boolean isDue = wantsExtra() && msUntilExtra() == 0;
+        if (isDue)
+            extraFetches--;
+        return isDue;
+    }
+
+    void sent(boolean isPipelined) {
+        inFlight.add(new SentFetch(nextNumber++, clock.monotonicNanos(), isPipelined));
+    }
+
+    // ---- responses
+
+    /** Removes and returns the oldest fetch. */
+    SentFetch answered() {
+        return inFlight.remove();
+    }
+
+    /** Adapts the number of fetches to the response that was {@link #answered} last. */
+    void received(SentFetch fetch, int recordBytes) {
+        hadRecords = recordBytes > 0;
+        boolean isCongested = isCongested();
+        isShrinking = isCongested && !isShrinking;
+        if (isCongested || !fetch.isPipelined())
+            extraFetches = 0;
+        else if (hadRecords && isPrompt(fetch, recordBytes))
+            extraFetches = Math.min(extraFetches + 1, gapsPerRoundTrip());
+    }
+
+    /** A response that waited for records left when the next fetch arrived, so only that one's age shows a queue. */
+    private boolean isCongested() {
+        return !inFlight.isEmpty() && ageNanos(inFlight.getFirst()) > targetNanos();
+    }
+
+    private boolean isPrompt(SentFetch fetch, int recordBytes) {
+        return ageNanos(fetch) < (recordBytes >= FetchSettings.HIGH_THROUGHPUT_BYTES ? targetNanos()
+                : IDLE_ROUND_TRIPS * roundTrip.shortestNanos());
+    }
+
+    private long targetNanos() {
+        return FetchSizer.targetNanos(roundTrip.shortestNanos());
+    }
+
+    private long ageNanos(SentFetch fetch) {
+        return clock.monotonicNanos() - fetch.sentNanos();
+    }
+
+    /** Called when the connection has closed. The next one may reach another release. */
+    void reset() {
+        inFlight.clear();
+        extraFetches = 0;
+        isEnabled = false;
+        isShrinking = false;
+    }
+}

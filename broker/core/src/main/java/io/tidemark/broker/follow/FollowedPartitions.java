@@ -1,0 +1,321 @@
+package io.tidemark.broker.follow;
+
+import io.tidemark.broker.fetch.PipelineFields;
+import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.request.FetchPosition;
+import io.tidemark.replication.request.LeaderResponse;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The partitions of one {@link LeaderFetcher}: writes their changes into its requests, and passes its responses to them.
+ * Owned by the shard; bounded by the number of partitions.
+ */
+final class FollowedPartitions {
+    private static final Logger LOG = LoggerFactory.getLogger(FollowedPartitions.class);
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+    /** A partition for which this fetcher fetches. */
+    private static final class Followed {
+        private final PartitionKey key;
+        private Partition partition;
+
+        /** The position in the last request; null after a failure. */
+        private @Nullable FetchPosition requested;
+
+        /** The number of the fetch that added it to the session in its leader epoch. Earlier responses are ignored. */
+        private long firstFetch;
+        private int failures;
+
+        Followed(PartitionKey key, Partition partition) {
+            this.key = key;
+            this.partition = partition;
+        }
+    }
+
+    private final ShardFetchers.Context context;
+    private final int leader;
+    private final FetchLane lane;
+    private final LeaderFetcher.Owner owner;
+    private final FollowerFetchSession session;
+    private final FetchPipeline pipeline;
+    private final Runnable onChange;
+    private final Map<PartitionKey, Followed> followed = new LinkedHashMap<>();
+    private final Set<PartitionKey> ready = new LinkedHashSet<>();
+    private final Set<PartitionKey> toForget = new LinkedHashSet<>();
+
+    /** Throttled partitions; all of them are retried when the first one is due. */
+    private final Set<PartitionKey> throttled = new LinkedHashSet<>();
+    private long resumeMs = Long.MAX_VALUE;
+
+    /** Whether the leader refuses this broker for lack of a right; logged once, until it no longer does. */
+    private boolean isRefused;
+
+    /** @param onChange runs when there may be something to send */
+    FollowedPartitions(ShardFetchers.Context context, int leader, FetchLane lane, LeaderFetcher.Owner owner,
+            FollowerFetchSession session, FetchPipeline pipeline, Runnable onChange) {
+        this.context = context;
+        this.leader = leader;
+        this.lane = lane;
+        this.owner = owner;
+        this.session = session;
+        this.pipeline = pipeline;
+        this.onChange = onChange;
+    }
+
+    int size() {
+        return followed.size();
+    }
+
+    /** Returns whether a partition has a position to report. */
+    boolean isAnyReady() {
+        return !ready.isEmpty();
+    }
+
+    // ---- what to fetch
+
+    /** Schedules a fetch for a partition that follows this leader and has a new position. */
+    void ready(PartitionKey key, Partition partition) {
+        followed.computeIfAbsent(key, _ -> new Followed(key, partition)).partition = partition;
+        ready.add(key);
+        onChange.run();
+    }
+
+    /** Removes a partition because another fetcher has it now. */
+    void forget(PartitionKey key) {
+        ready.remove(key);
+        throttled.remove(key);
+        if (followed.remove(key) != null)
+            toForget.add(key);
+        if (followed.isEmpty())
+            onChange.run();
+    }
+
+    /** Has the next request hand over a topic's partitions that belong in another lane, also the idle ones. */
+    void checkLanes(Uuid topicId) {
+        followed.keySet().stream().filter(key -> key.topicId().equals(topicId)).forEach(ready::add);
+    }
+
+    private void drop(Followed gone) {
+        forget(gone.key);
+        owner.lost(gone.key);
+    }
+
+    /** Drops the partitions that no longer follow this leader. */
+    void dropLost() {
+        followed.values().stream().filter(each -> !isFollowing(each.partition)).toList().forEach(this::drop);
+    }
+
+    // ---- requests
+
+    /** Writes the session and its changes into the next request. */
+    void addChanges(FetchRequestData request, int maxPartitionBytes) {
+        if (session.isNew()) {
+            ready.addAll(followed.keySet());
+            toForget.clear();
+        }
+        Set<PartitionKey> returned = takeReturned();
+        session.begin(request, positions(), toForget, maxPartitionBytes);
+        ready.clear();
+        toForget.clear();
+        if (ready.addAll(returned))
+            onChange.run();
+    }
+
+    /**
+     * Removes from the ready partitions those that the leader must forget before this request can add them again. If
+     * they came back at the same position, the leader would not repeat offsets from a response that was ignored.
+     */
+    private Set<PartitionKey> takeReturned() {
+        Set<PartitionKey> returned = new LinkedHashSet<>();
+        for (PartitionKey key : toForget) {
+            if (session.contains(key) && ready.remove(key))
+                returned.add(key);
+        }
+        return returned;
+    }
+
+    private Map<PartitionKey, FetchPosition> positions() {
+        Map<PartitionKey, FetchPosition> positions = new LinkedHashMap<>();
+        List<Followed> gone = new ArrayList<>();
+        List<Followed> changed = new ArrayList<>();
+        for (PartitionKey key : ready) {
+            Followed each = followed.get(key);
+            if (each == null)
+                continue;
+            FetchPosition next = each.partition.fetching().nextFetch();
+            if (next != null && next.leader() == leader && owner.laneOf(key, each.partition) != lane) {
+                changed.add(each);
+            } else if (next != null && next.leader() == leader) {
+                long heldBackMs = each.partition.fetching().throttledMs();
+                if (heldBackMs > 0)
+                    suspend(each, heldBackMs);
+                else
+                    addPosition(each, next, positions);
+            } else if (!isFollowing(each.partition))
+                gone.add(each);
+        }
+        gone.forEach(this::drop);
+        changed.forEach(each -> {
+            forget(each.key);
+            owner.changedPace(each.partition);
+        });
+        return positions;
+    }
+
+    private void addPosition(Followed each, FetchPosition next, Map<PartitionKey, FetchPosition> positions) {
+        FetchPosition last = each.requested;
+        if (last == null || last.leaderEpoch() != next.leaderEpoch() || !session.contains(each.key))
+            each.firstFetch = pipeline.nextNumber();
+        each.requested = next;
+        positions.put(each.key, next);
+        toForget.remove(each.key);
+        throttled.remove(each.key);
+    }
+
+    /**
+     * Removes a throttled partition from the session, since the leader would otherwise continue to send its records.
+     */
+    private void suspend(Followed each, long ms) {
+        pipeline.pause();
+        toForget.add(each.key);
+        throttled.add(each.key);
+        long dueMs = context.clock().monotonicMs() + ms;
+        if (dueMs >= resumeMs)
+            return;
+        resumeMs = dueMs;
+        context.shard().schedule(ms, () -> resumeThrottled(dueMs));
+    }
+
+    private void resumeThrottled(long dueMs) {
+        if (dueMs != resumeMs)
+            return;
+        resumeMs = Long.MAX_VALUE;
+        ready.addAll(throttled);
+        throttled.clear();
+        if (!ready.isEmpty())
+            onChange.run();
+    }
+
+    private boolean isFollowing(Partition partition) {
+        PartitionRegistration known = partition.registration();
+        return !partition.isOffline() && known != null && known.leader() == leader;
+    }
+
+    // ---- responses
+
+    /** Passes a response to its partitions, and returns the size of the records that it had for them. */
+    int answered(FetchPipeline.SentFetch fetch, FetchResponseData response) {
+        LongBuffer offsets = PipelineFields.offsets(response);
+        int bytes = 0;
+        for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
+            for (FetchResponseData.PartitionData each : topic.partitions()) {
+                long offset = offsets.hasRemaining() ? offsets.get() : -1;
+                Followed entry = followed.get(new PartitionKey(topic.topicId(), each.partitionIndex()));
+                if (entry == null || entry.requested == null || fetch.number() < entry.firstFetch)
+                    continue;
+                LeaderResponse piece = answer(each);
+                bytes += piece.records().remaining();
+                if (fetch.isPipelined())
+                    applyPipelined(entry, entry.requested.leaderEpoch(), offset, piece);
+                else
+                    apply(entry, entry.requested, piece);
+            }
+        }
+        return bytes;
+    }
+
+    /**
+     * Applies a piece only if a plain fetch from the log's end would have got it. The log cannot check that, since
+     * compaction leaves gaps too. Otherwise the partition leaves the session, and so the leader forgets what it has sent.
+     */
+    private void applyPipelined(Followed entry, int leaderEpoch, long offset, LeaderResponse piece) {
+        FetchPosition end = entry.partition.fetching().writeStaged();
+        if (end == null || end.leaderEpoch() != leaderEpoch) {
+            failed(entry, piece.error());
+        } else if (end.fetchOffset() == offset) {
+            apply(entry, end, piece);
+        } else {
+            // In a log with many gaps this would happen after every piece.
+            if (piece.error() == Errors.NONE)
+                pipeline.pause();
+            failed(entry, piece.error());
+        }
+    }
+
+    private void apply(Followed entry, FetchPosition position, LeaderResponse leaderResponse) {
+        if (leaderResponse.records().hasRemaining() && entry.partition.flushesEveryRecord())
+            pipeline.pause();
+        owner.received(entry.key, leaderResponse.records().remaining());
+        boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
+        boolean isStuck = goOn
+                && (leaderResponse.records().hasRemaining() || leaderResponse.diverging() != null)
+                && position.equals(entry.partition.fetching().nextFetch());
+        if (leaderResponse.error() != Errors.NONE || isStuck) {
+            failed(entry, leaderResponse.error());
+            return;
+        }
+        entry.failures = 0;
+        isRefused = false;
+        // A repeated position would end the wait of the next fetch, whose response would repeat it again.
+        if (goOn && pipeline.size() == 0)
+            ready.add(entry.key);
+    }
+
+    private static LeaderResponse answer(FetchResponseData.PartitionData data) {
+        FetchResponseData.EpochEndOffset diverging = data.divergingEpoch();
+        ByteBuffer records = data.records() instanceof MemoryRecords inMemory ? inMemory.buffer().duplicate()
+                : NOTHING;
+        return new LeaderResponse(Errors.forCode(data.errorCode()), data.highWatermark(),
+                data.logStartOffset(),
+                diverging.epoch() < 0 ? null
+                        : new EpochEndOffset(diverging.epoch(), diverging.endOffset()),
+                records);
+    }
+
+    /**
+     * Removes the partition from the session for a backoff time: with an erroneous partition in it, the leader would
+     * answer every fetch at once.
+     */
+    private void failed(Followed entry, Errors error) {
+        ready.remove(entry.key);
+        if (!isFollowing(entry.partition)) {
+            drop(entry);
+            return;
+        }
+        toForget.add(entry.key);
+        entry.failures++;
+        LOG.debug("Broker {} returned {} for {} at {}", leader, error, entry.partition, entry.requested);
+        entry.requested = null;
+        if (error == Errors.TOPIC_AUTHORIZATION_FAILED && !isRefused) {
+            isRefused = true;
+            LOG.error(
+                    "Broker {} denied replica fetches from this broker: grant the principal of this broker"
+                            + " ClusterAction on the cluster, or add it to super.users of all nodes",
+                    leader);
+        }
+        context.shard().schedule(context.settings().backoffMs(entry.failures), () -> retry(entry));
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void retry(Followed entry) {
+        if (followed.get(entry.key) == entry)
+            ready(entry.key, entry.partition);
+    }
+}

@@ -1,0 +1,91 @@
+package io.tidemark.broker.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.replication.fetch.ShardFetchSession;
+import io.tidemark.sim.SimulatedClock;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.junit.jupiter.api.Test;
+
+class FetchPipelineTest {
+    private static final int MIB = 1 << 20;
+
+    private final SimulatedClock clock = new SimulatedClock();
+    private final RoundTripTime roundTrip = new RoundTripTime(clock);
+    private final FetchPipeline pipeline = new FetchPipeline(roundTrip, clock);
+    private final Deque<Long> arrivalsMs = new ArrayDeque<>();
+
+    @Test
+    void fetchesInFlightGrowToTheirBoundAndEndWithTheRecords() {
+        connect(200);
+        assertThat(run(200, 0, MIB)).isEqualTo(ShardFetchSession.MAX_IN_FLIGHT);
+        run(200, 0, 0);
+        assertThat(pipeline.size()).isOne();
+    }
+
+    @Test
+    void slowLinkHasOneFetchInFlight() {
+        connect(30);
+        assertThat(run(30, 1, MIB)).isGreaterThan(4);
+        run(30, 250, MIB);
+        assertThat(run(30, 250, MIB)).isOne();
+    }
+
+    @Test
+    void nearLeaderDoesNotBecomeDistantByBeingBusy() {
+        connect(2);
+        for (int i = 0; i < 10; i++)
+            probe(50);
+        assertThat(pipeline.maxDepth()).isOne();
+    }
+
+    @Test
+    void eachConnectionMustBeEnabled() {
+        connect(30);
+        pipeline.reset();
+        assertThat(pipeline.maxDepth()).isOne();
+    }
+
+    @Test
+    void plainFetchIsAlone() {
+        connect(30);
+        pipeline.sent(false);
+        assertThat(pipeline.hasRoom(pipeline.maxDepth())).isFalse();
+    }
+
+    private void connect(int roundTripMs) {
+        pipeline.enable();
+        probe(roundTripMs);
+    }
+
+    private void probe(int ms) {
+        Runnable answered = roundTrip.startProbe();
+        clock.advanceMs(ms);
+        answered.run();
+    }
+
+    /** Fetches responses of one size for ten seconds, and returns the most fetches that were in flight. */
+    private int run(int roundTripMs, int transferMs, int bytes) {
+        int most = 0;
+        boolean mustReport = false;
+        for (int ms = 0; ms < 10_000; ms++) {
+            clock.advanceMs(1);
+            while (!arrivalsMs.isEmpty() && arrivalsMs.getFirst() <= clock.monotonicMs()) {
+                arrivalsMs.remove();
+                pipeline.received(pipeline.answered(), bytes);
+                mustReport = bytes > 0;
+            }
+            if (pipeline.hasRoom(pipeline.maxDepth())
+                    && (pipeline.size() == 0 || mustReport || pipeline.takeExtra())) {
+                long earliestMs = clock.monotonicMs() + roundTripMs;
+                long linkFreeMs = arrivalsMs.isEmpty() ? earliestMs : arrivalsMs.getLast();
+                arrivalsMs.add(Math.max(earliestMs, linkFreeMs) + transferMs);
+                pipeline.sent(true);
+                mustReport = false;
+            }
+            most = Math.max(most, pipeline.size());
+        }
+        return most;
+    }
+}

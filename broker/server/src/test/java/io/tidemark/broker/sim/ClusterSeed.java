@@ -31,13 +31,24 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
         int replicas = brokers == 3 ? 3 : 3 + random.nextInt(brokers - 2);
         int[] delays = {0, 2, 10, 60};
         long slowest = random.oneIn(3) ? 40_000 : 5_000;
+        // In a third of the seeds the brokers are so far apart that followers pipeline their fetches.
+        long distance = seed % 3 == 0 ? 4_000 + random.nextInt(20_000) : 0;
         return new ClusterSeed(seed, brokers, 1 + random.nextInt(3), replicas,
                 1 + random.nextInt(replicas / 2 + 1), random.oneIn(2), 1 + random.nextInt(2),
                 2_000 + random.nextInt(4_000), delays[random.nextInt(delays.length)],
-                400 + random.nextInt(800), new LinkLatency(50, 500 + random.nextLong(slowest), 100, 200_000),
+                400 + random.nextInt(800),
+                new LinkLatency(distance + 50, distance + 500 + random.nextLong(slowest), 100, 200_000),
                 random.oneIn(2) ? NEVER : 10 + random.nextInt(100),
                 random.oneIn(2) ? NEVER : 10 + random.nextInt(100),
                 random.oneIn(3) ? OptionalInt.of(100 + random.nextInt(900)) : OptionalInt.empty(),
                 1_000 + random.nextInt(10_000));
+    }
+
+    /**
+     * Returns whether a broker's process serves pipelined fetches, which release 1.0.0 does not. A third of the seeds have
+     * only that release. In the others every fourth process has it, so that restarts upgrade and downgrade brokers.
+     */
+    boolean knowsPipelining(int broker, long process) {
+        return seed % 3 != 1 && (seed + broker + process) % 4 != 0;
     }
 }

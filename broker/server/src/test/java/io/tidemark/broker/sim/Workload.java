@@ -46,6 +46,11 @@ public interface Workload {
         return false;
     }
 
+    /** Whether all brokers replicate as the current release does, whatever the seed. */
+    default boolean hasOneRelease() {
+        return false;
+    }
+
     /** Called when a follower's request has arrived at a leader, which handles it when {@code handle} runs. */
     default void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request,
             Runnable handle) {

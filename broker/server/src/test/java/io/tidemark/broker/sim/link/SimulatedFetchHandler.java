@@ -3,6 +3,7 @@ package io.tidemark.broker.sim.link;
 import io.tidemark.broker.fetch.FetchKey;
 import io.tidemark.broker.fetch.FetchSession;
 import io.tidemark.broker.fetch.FetchSessionFactory;
+import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
@@ -41,16 +42,19 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
     private final Deque<SimulatedLink.Request> requests = new ArrayDeque<>();
     private final int sessionId;
     private final BiConsumer<SimulatedLink.Request, Runnable> admission;
+    private final boolean knowsPipelining;
     private boolean isClosed;
     private @Nullable FetchSession session;
     private int nextEpoch;
 
     /**
      * @param sessionId for the sessions on this connection; unique among connections
+     * @param knowsPipelining false for a leader of release 1.0.0, which skips the tagged field
      * @param admission runs the handling of each request, now or later, in their order
      */
     public SimulatedFetchHandler(SimulatedConnection connection, Shard shard, FetchSessionFactory factory,
-            int sessionId, BiConsumer<SimulatedLink.Request, Runnable> admission) {
+            int sessionId, boolean knowsPipelining, BiConsumer<SimulatedLink.Request, Runnable> admission) {
+        this.knowsPipelining = knowsPipelining;
         this.admission = admission;
         this.connection = connection;
         this.shard = shard;
@@ -108,6 +112,11 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
     }
 
     private void fetch(FetchRequestData request) {
+        if (!knowsPipelining) {
+            if (PipelineFields.inFlight(request) > 0)
+                throw new AssertionError("a pipelined fetch was sent to a leader that has not accepted any");
+            request.unknownTaggedFields().clear();
+        }
         if (request.sessionEpoch() == FetchMetadata.INITIAL_EPOCH)
             begin();
         else if (session == null || request.sessionId() != sessionId || request.sessionEpoch() != nextEpoch) {
@@ -122,8 +131,9 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
                 .forEach(number -> open.drop(new FetchKey(topic.topicId(), "", number))));
         putAll(request, open);
         open.fetch(new FetchParams(request.minBytes(), request.maxBytes(), request.maxWaitMs(),
-                Math.min(request.maxWaitMs(), HIGH_WATERMARK_WAIT_MS)),
-                answers -> respond(response(answers)));
+                Math.min(request.maxWaitMs(), HIGH_WATERMARK_WAIT_MS))
+                .withInFlight(PipelineFields.inFlight(request)),
+                answers -> respond(PipelineFields.answer(request, response(answers), answers)));
         if (requests.size() > 1)
             open.forceComplete();
     }

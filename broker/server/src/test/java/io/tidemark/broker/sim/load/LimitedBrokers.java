@@ -40,6 +40,11 @@ final class LimitedBrokers implements Workload {
     }
 
     @Override
+    public boolean hasOneRelease() {
+        return true;
+    }
+
+    @Override
     public void onProcessCreated(ClusterBroker.Incarnation incarnation, Executor io) {
         FrameMemory memory = new FrameMemory(seed.memoryBytes(), List.of(incarnation.first()));
         memories.put(incarnation.broker().id, memory);

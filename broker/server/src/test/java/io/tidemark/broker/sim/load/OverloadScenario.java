@@ -72,6 +72,39 @@ public abstract class OverloadScenario implements LongConsumer {
         }
     }
 
+    /** A steady writer waits for little more than one round trip to its distant followers. */
+    public static final class SteadyWriter extends OverloadScenario {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            int roundTripMs = any.seed() % 2 == 0 ? 30 : 70;
+            return any.withOneLeader(3, new Links(32L * MIB, roundTripMs, roundTripMs), any.writers().acks(),
+                    0);
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            PipeliningWriter steady = world.startLightWriter(200);
+            world.runFor(8_000);
+            if (steady.meanMs() > 1.25 * world.seed.links().farMs())
+                throw new AssertionError("the steady writer waits for " + steady.meanMs() + " ms on average");
+        }
+    }
+
+    /** One partition fills a link that holds several responses at once. */
+    public static final class LongLink extends OverloadScenario {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            return new OverloadSeed(any.seed(), new Links(32L * MIB, 70, 70),
+                    new OverloadSeed.Writers(3, List.of(1), any.writers().batchBytes(), 64L * MIB), 1, 1,
+                    any.shards(), any.memoryBytes());
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            world.requireRate(world.seed.links().bytesPerSecond() * 9 / 10, 3_000);
+        }
+    }
+
     /** A follower becomes eight times as slow as the other. It leaves the ISR, and the writers speed up again. */
     public static final class SlowFollower extends OverloadScenario {
         @Override

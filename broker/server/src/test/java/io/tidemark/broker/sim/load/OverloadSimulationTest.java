@@ -25,6 +25,16 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void steadyWriterWaitsForAboutOneRoundTrip() {
+        Seeds.forEach("overload", 2, 100, new OverloadScenario.SteadyWriter()::accept);
+    }
+
+    @Test
+    void longLinkIsNotIdleBetweenResponses() {
+        Seeds.forEach("overload", 1, 20, new OverloadScenario.LongLink()::accept);
+    }
+
+    @Test
     void slowFollowerLeavesAndTheWritersSpeedUpAgain() {
         Seeds.forEach("overload", 2, 100, new OverloadScenario.SlowFollower()::accept);
     }

@@ -116,8 +116,12 @@ final class OverloadWorld {
 
     /** Starts a writer of about 25 small batches a second to another topic of broker 0. */
     PipeliningWriter startLightWriter() {
+        return startLightWriter(25);
+    }
+
+    PipeliningWriter startLightWriter(int batchesPerSecond) {
         writers.add(new PipeliningWriter(cluster, light,
-                new PipeliningWriter.Load(ProduceRequest.ALL, 200, 3_750),
+                new PipeliningWriter.Load(ProduceRequest.ALL, 200, 150L * batchesPerSecond),
                 random.fork("light")));
         return writers.getLast();
     }

@@ -142,6 +142,10 @@ final class PipeliningWriter implements ConnectionEvents {
         return failures;
     }
 
+    double meanMs() {
+        return latenciesMs.stream().mapToLong(Long::longValue).average().orElseThrow();
+    }
+
     long p99Ms() {
         return latenciesMs.stream().sorted().toList().get(latenciesMs.size() * 99 / 100);
     }

@@ -74,6 +74,9 @@ public final class ClusterMutations {
                     "committedIsr.size() < minInsync ||", ""),
             new Mutation("a follower does not report that its later log start offset is durable",
                     SeedRunner.class, 48, REPLICA + "LogTrimming", "        onDurable.run();\n", ""),
+            new Mutation("pipelined records count as replicated when they are sent", SeedRunner.class, 0,
+                    PARTITION + "Leader", "isr.fetched(reader, fetch.fetchOffset())",
+                    "isr.fetched(reader, Math.max(fetch.fetchOffset(), fetch.sendOffset()))"),
             new Mutation("a follower that has nothing to fetch never joins the ISR", SeedRunner.class, 16,
                     ISR + "IsrTracker", "left = policy.withIdleJoiners(isr);", "left = isr;"));
 
@@ -90,6 +93,9 @@ public final class ClusterMutations {
                     ISR + "Followers", "each.resetLag(nowMs);", "continue;"),
             new Mutation("under load, fetches do not grow", OverloadScenario.PausedFollower.class, 0,
                     "io.tidemark.broker.follow.FetchSizer", "resize(memoryBytes)", "MIN_BYTES"),
+            new Mutation("under load, no fetch is pipelined behind another",
+                    OverloadScenario.SteadyWriter.class, 0, "io.tidemark.broker.follow.LeaderFetcher",
+                    "pipeline.enable();", "pipeline.pause();"),
             new Mutation("under load, fetches wait for the writers' memory",
                     OverloadScenario.Saturation.class, 11,
                     "io.tidemark.broker.net.memory.FrameMemory", "return own.others;",

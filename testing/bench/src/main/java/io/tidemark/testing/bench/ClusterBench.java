@@ -12,6 +12,7 @@ import io.tidemark.testing.bench.scrape.ScrapedWritesPart;
 import io.tidemark.testing.bench.speed.ColdProducerPart;
 import io.tidemark.testing.bench.speed.FanOutPart;
 import io.tidemark.testing.bench.speed.FlushPart;
+import io.tidemark.testing.bench.speed.ProductionPart;
 import io.tidemark.testing.bench.speed.ServerBoundPart;
 import io.tidemark.testing.bench.speed.ShardsPart;
 import io.tidemark.testing.bench.speed.SingleRecordsPart;
@@ -33,6 +34,7 @@ final class ClusterBench {
     private static final Map<String, Part> PARTS = new LinkedHashMap<>();
 
     static {
+        PARTS.put("production", new ProductionPart());
         PARTS.put("throughput", new ThroughputPart(false));
         PARTS.put("tls", new ThroughputPart(true));
         PARTS.put("latency", new LatencyPart());
@@ -74,11 +76,16 @@ final class ClusterBench {
             atLeast("tier_read_ratio", 0.5), atMost("tier_remote_read_p99_ratio", 1.5),
             atLeast("tier_s3_read_ratio", 0.5), atMost("tier_s3_remote_read_p99_ratio", 1.5),
             atLeast("server_100b_mb_per_s_ratio", 5), atLeast("server_1k_mb_per_s_ratio", 5),
-            atMost("server_1k_floor_ratio", 1.5), atMost("cold_100b_cpu_s_per_gb_ratio", 0.22),
+            atMost("server_1k_floor_ratio", 1.15), atMost("server_100b_floor_ratio", 1.5),
+            atMost("cold_100b_cpu_s_per_gb_ratio", 0.22),
             atMost("cold_1k_cpu_s_per_gb_ratio", 0.22), atMost("single_first_cpu_us_ratio", 0.35),
             atMost("single_warm_cpu_us_ratio", 0.35), atMost("single_first_ack_p99_ms_ratio", 0.5),
             atMost("single_warm_ack_p99_ms_ratio", 0.5), atLeast("flush_records_per_s_ratio", 5),
-            atMost("shards_100b_cpu_s_per_gb_ratio", 1.15), atMost("shards_1k_cpu_s_per_gb_ratio", 1.15)));
+            atMost("shards_100b_cpu_s_per_gb_ratio", 1.1), atMost("shards_1k_cpu_s_per_gb_ratio", 1.1),
+            atMost("shards_24_partitions_busiest_to_mean", 1.25),
+            atMost("shards_100_partitions_busiest_to_mean", 1.25),
+            atMost("production_cpu_s_per_gb_ratio", 0.25),
+            atMost("production_backlog_cpu_s_per_gb_ratio", 0.5)));
 
     private ClusterBench() {}
 

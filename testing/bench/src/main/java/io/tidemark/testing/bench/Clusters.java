@@ -9,6 +9,7 @@ import io.tidemark.testing.cluster.ServerProcess;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -45,8 +46,15 @@ public final class Clusters {
     }
 
     public static Admin admin(String bootstrapServers) {
-        return Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
-                AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 200));
+        return admin(bootstrapServers, Map.of());
+    }
+
+    /** As {@link #admin(String)}, with what a client needs beside the address. */
+    public static Admin admin(String bootstrapServers, Map<String, Object> clientSettings) {
+        Map<String, Object> settings = new HashMap<>(clientSettings);
+        settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
+        settings.put(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 200);
+        return Admin.create(settings);
     }
 
     /** Closes a cluster, and waits until its nodes have ended, so that their files can be deleted. */

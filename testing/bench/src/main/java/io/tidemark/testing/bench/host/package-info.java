@@ -1,4 +1,4 @@
-/** What benchmarks ask of the operating system, so that other work does not disturb a measurement. */
+/** Where nodes run, and what benchmarks ask of the operating system so that other work does not disturb them. */
 @NullMarked
 package io.tidemark.testing.bench.host;
 

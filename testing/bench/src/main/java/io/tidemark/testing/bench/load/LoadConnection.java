@@ -20,6 +20,7 @@ final class LoadConnection implements AutoCloseable {
     private final RequestStream stream;
     private final RequestStream.Route route;
     private final SocketChannel channel;
+    private final Transport transport;
     private final SelectionKey key;
     private final ByteBuffer received;
     private @Nullable ByteBuffer unsent;
@@ -27,24 +28,22 @@ final class LoadConnection implements AutoCloseable {
     private int responses;
 
     /** Connects, and registers with the selector, with itself as the attachment. */
-    LoadConnection(RequestStream stream, Selector selector) throws IOException {
+    LoadConnection(RequestStream stream, LoadSecurity security, Selector selector) throws IOException {
         this.stream = stream;
         route = stream.route();
         received = ByteBuffer.allocateDirect(route.maxResponseBytes());
         channel = SocketChannel.open(route.node());
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        transport = security.secure(channel, route.node());
+        channel.configureBlocking(false);
         key = channel.register(selector, SelectionKey.OP_READ, this);
     }
 
     /** Writes requests until the stream has no more for now, or the socket is full. */
     void send(long elapsedNanos) throws IOException {
         ByteBuffer frame = unsent != null ? unsent : next(elapsedNanos);
-        while (frame != null) {
-            channel.write(frame);
-            if (frame.hasRemaining())
-                break;
+        while (frame != null && transport.write(frame))
             frame = next(elapsedNanos);
-        }
         unsent = frame;
         key.interestOps(frame == null ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);
     }
@@ -56,7 +55,7 @@ final class LoadConnection implements AutoCloseable {
 
     /** Reads once, and passes each complete response to the stream. */
     void receive() throws IOException {
-        if (channel.read(received) < 0)
+        if (!transport.read(received))
             throw new EOFException(route.node() + " closed the connection of " + stream);
         int start = 0;
         while (received.position() - start >= Integer.BYTES) {
@@ -83,6 +82,10 @@ final class LoadConnection implements AutoCloseable {
         ApiMessage response = route.key().messageType.newResponse();
         response.read(reader, route.version());
         stream.check(response);
+    }
+
+    int responses() {
+        return responses;
     }
 
     @Override

@@ -30,24 +30,26 @@ final class LoadLoop implements AutoCloseable {
      * @param measured the streams whose work the report counts
      * @param background streams that run beside them
      */
-    static LoadReport run(ServerCluster cluster, List<? extends RequestStream> measured,
-            List<? extends RequestStream> background) throws IOException {
+    static LoadReport run(ServerCluster cluster, LoadSecurity security,
+            List<? extends RequestStream> measured, List<? extends RequestStream> background)
+            throws IOException {
         try (LoadLoop loop = new LoadLoop()) {
-            loop.connect(measured);
-            loop.connect(background);
+            loop.connect(measured, security);
+            loop.connect(background, security);
             NodeCpu nodesBefore = NodeCpu.of(cluster);
             long cpuBefore = THREADS.getCurrentThreadCpuTime();
             double seconds = loop.runUntilDone() / 1e9;
             double generatorCpuS = (THREADS.getCurrentThreadCpuTime() - cpuBefore) / 1e9;
             NodeCpu nodes = NodeCpu.of(cluster);
-            return new LoadReport(measured.stream().mapToLong(RequestStream::completed).sum(), seconds,
+            return new LoadReport(measured.stream().mapToLong(RequestStream::completed).sum(),
+                    loop.connections.stream().mapToLong(LoadConnection::responses).sum(), seconds,
                     nodes.secondsSince(nodesBefore), nodes.compilerSecondsSince(nodesBefore), generatorCpuS);
         }
     }
 
-    private void connect(List<? extends RequestStream> more) throws IOException {
+    private void connect(List<? extends RequestStream> more, LoadSecurity security) throws IOException {
         for (RequestStream stream : more) {
-            LoadConnection connection = new LoadConnection(stream, selector);
+            LoadConnection connection = new LoadConnection(stream, security, selector);
             streams.add(stream);
             connections.add(connection);
             if (stream.isPaced())

@@ -4,12 +4,13 @@ package io.tidemark.testing.bench.load;
  * What one run of the load generator did and cost.
  *
  * @param count the number of records that were acknowledged or read, or of commits
+ * @param requests the number of answered requests of all kinds
  * @param seconds the time from the first request to the last response
  * @param nodesCpuS the CPU time of all nodes
  * @param compilersCpuS the part of it that the nodes' JIT compilers used
  * @param generatorCpuS the CPU time of the generator's thread
  */
-public record LoadReport(long count, double seconds, double nodesCpuS, double compilersCpuS,
+public record LoadReport(long count, long requests, double seconds, double nodesCpuS, double compilersCpuS,
         double generatorCpuS) {
     public double perS() {
         return count / seconds;
@@ -23,6 +24,11 @@ public record LoadReport(long count, double seconds, double nodesCpuS, double co
     /** The nodes' CPU time for 10^9 bytes of record values. */
     public double cpuSPerGb(int valueBytes) {
         return nodesCpuS / ((double) count * valueBytes / 1e9);
+    }
+
+    /** The same without the JIT compilers. */
+    public double steadyCpuSPerGb(int valueBytes) {
+        return steadyCpuUsEach() * 1e3 / valueBytes;
     }
 
     /** The nodes' CPU time for each record or commit, in microseconds. */

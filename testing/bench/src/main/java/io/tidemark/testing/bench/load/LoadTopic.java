@@ -1,6 +1,7 @@
 package io.tidemark.testing.bench.load;
 
 import io.tidemark.testing.bench.Clusters;
+import io.tidemark.testing.bench.load.CommitStream.Schedule;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.io.IOException;
@@ -48,11 +49,15 @@ public final class LoadTopic implements AutoCloseable {
     /** Settings for nodes that a load saturates. All timeouts keep their defaults. */
     public static final String NODE_SETTINGS = QUICK_DELETION + SYSTEM_SOCKET_BUFFERS;
 
+    /** The default {@code auto.commit.interval.ms} of Kafka's consumer. */
+    private static final double COMMIT_INTERVAL_S = 5;
+
     private static final int MAX_ATTEMPTS = 600;
     private static final int RETRY_MS = 50;
     private static final AtomicInteger CREATED = new AtomicInteger();
 
     private final ServerCluster cluster;
+    private final LoadSecurity security;
     private final Admin admin;
     private final String name = "load" + CREATED.incrementAndGet();
     private final int partitions;
@@ -60,17 +65,24 @@ public final class LoadTopic implements AutoCloseable {
     private Uuid id = Uuid.ZERO_UUID;
     private byte[] valuePrefix = new byte[0];
 
-    private LoadTopic(ServerCluster cluster, int partitions) {
+    private LoadTopic(ServerCluster cluster, LoadSecurity security, int partitions) {
         this.cluster = cluster;
+        this.security = security;
         this.partitions = partitions;
-        admin = Clusters.admin(cluster.bootstrapServers());
+        admin = Clusters.admin(cluster.bootstrapServers(), security.clientSettings());
         acknowledged = new AcknowledgedRecords(partitions);
     }
 
     /** Creates a topic whose partitions the nodes lead in turn, and waits until each has its leader. */
     public static LoadTopic create(ServerCluster cluster, int partitions, Map<String, String> configs)
             throws Exception {
-        LoadTopic topic = new LoadTopic(cluster, partitions);
+        return create(cluster, LoadSecurity.PLAINTEXT, partitions, configs);
+    }
+
+    /** The same in a cluster whose clients need that security. */
+    public static LoadTopic create(ServerCluster cluster, LoadSecurity security, int partitions,
+            Map<String, String> configs) throws Exception {
+        LoadTopic topic = new LoadTopic(cluster, security, partitions);
         try {
             topic.createInCluster(configs);
             return topic;
@@ -116,19 +128,38 @@ public final class LoadTopic implements AutoCloseable {
 
     /** Runs producers; the report counts acknowledged records. */
     public LoadReport produce(ProduceLoad load) throws Exception {
-        LoadReport report = LoadLoop.run(cluster, producers(load), List.of());
+        LoadReport report = LoadLoop.run(cluster, security, producers(load), List.of());
         verifyEndOffsets();
         return report;
     }
 
     /** Runs consumers that each read the whole topic; the report counts the records of all. */
     public LoadReport consume(int consumers) throws IOException {
-        return LoadLoop.run(cluster, consumers(consumers, _ -> 0), List.of());
+        return consume(consumers, new long[partitions]);
+    }
+
+    /** The same from earlier {@link #endOffsets} on. */
+    public LoadReport consume(int consumers, long[] startOffsets) throws IOException {
+        return LoadLoop.run(cluster, security, consumers(consumers, each -> startOffsets[each]), List.of());
+    }
+
+    /** Returns the end offset of each partition. */
+    public long[] endOffsets() {
+        return IntStream.range(0, partitions).mapToLong(acknowledged::endOffset).toArray();
+    }
+
+    /** Runs producers, and groups that each read all their records and commit; the report counts written records. */
+    public LoadReport produceForGroups(ProduceLoad load, int groups) throws Exception {
+        List<RequestStream> readers = new ArrayList<>(consumers(groups, acknowledged::endOffset));
+        readers.addAll(committers(groups, new Schedule(COMMIT_INTERVAL_S, _ -> acknowledged.isComplete())));
+        LoadReport report = LoadLoop.run(cluster, security, producers(load), readers);
+        verifyEndOffsets();
+        return report;
     }
 
     /** Runs consumers that each read what producers write meanwhile; the report counts the records of all consumers. */
     public LoadReport tail(int consumers, ProduceLoad load) throws Exception {
-        LoadReport report = LoadLoop.run(cluster, consumers(consumers, acknowledged::endOffset),
+        LoadReport report = LoadLoop.run(cluster, security, consumers(consumers, acknowledged::endOffset),
                 producers(load));
         verifyEndOffsets();
         return report;
@@ -136,22 +167,27 @@ public final class LoadTopic implements AutoCloseable {
 
     /** Runs groups that each commit the offsets of all partitions; the report counts commits. */
     public LoadReport commit(int groups, double seconds) throws Exception {
-        List<CommitStream> streams = new ArrayList<>();
-        for (int i = 0; i < groups; i++) {
-            String group = "load-" + i;
-            streams.add(new CommitStream(coordinatorOf(group), group, name, partitions, seconds));
-        }
-        LoadReport report = LoadLoop.run(cluster, streams, List.of());
+        List<CommitStream> streams = committers(groups, new Schedule(0, elapsedS -> elapsedS >= seconds));
+        LoadReport report = LoadLoop.run(cluster, security, streams, List.of());
         for (CommitStream stream : streams)
             verifyCommitted(stream.group(), stream.completed());
         return report;
     }
 
+    private List<CommitStream> committers(int groups, Schedule schedule) throws Exception {
+        List<CommitStream> streams = new ArrayList<>();
+        for (int i = 0; i < groups; i++) {
+            String group = "load-" + i;
+            streams.add(new CommitStream(coordinatorOf(group), group, name, partitions, schedule));
+        }
+        return streams;
+    }
+
     private List<ProduceStream> producers(ProduceLoad load) throws IOException, InterruptedException {
-        SampleBatches samples = new SampleBatches(load.valueBytes(), load.batchBytes(), valuePrefix);
+        SampleBatches samples = new SampleBatches(load, valuePrefix);
         int count = load.producers() * connectionsOf(0, load.style()).size();
         List<ProduceStream> streams = new ArrayList<>();
-        try (ProducerIdSource ids = new ProducerIdSource(leaderOf(0))) {
+        try (ProducerIdSource ids = new ProducerIdSource(leaderOf(0), security)) {
             for (int producer = 0; producer < load.producers(); producer++) {
                 long producerId = ids.next();
                 for (List<Integer> led : connectionsOf(producer, load.style())) {

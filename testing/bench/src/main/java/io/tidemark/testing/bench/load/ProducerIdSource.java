@@ -18,8 +18,8 @@ final class ProducerIdSource implements AutoCloseable {
 
     private final RawKafkaClient client;
 
-    ProducerIdSource(InetSocketAddress node) throws IOException {
-        client = new RawKafkaClient(node, TIMEOUT_MS);
+    ProducerIdSource(InetSocketAddress node, LoadSecurity security) throws IOException {
+        client = new RawKafkaClient(security.newSocket(), node, TIMEOUT_MS);
     }
 
     /** Returns a new id, whose epoch is 0. Retries while the node waits for a block of ids. */

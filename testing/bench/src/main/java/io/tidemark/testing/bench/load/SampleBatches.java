@@ -8,7 +8,7 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/** Builds uncompressed batches whose values are consecutive pieces of the quickstart's real records. */
+/** Builds batches whose values are consecutive pieces of the quickstart's real records. */
 final class SampleBatches {
     /** The most that a record of up to 1 MiB without key and headers needs beside its value. */
     private static final int RECORD_OVERHEAD_BYTES = 12;
@@ -16,15 +16,17 @@ final class SampleBatches {
     private final byte[] text = Payloads.text().getBytes(StandardCharsets.US_ASCII);
     private final byte[] prefix;
     private final int valueBytes;
+    private final Compression compression;
     private final int recordsPerBatch;
     private int position;
 
     /** @param prefix the first bytes of each value */
-    SampleBatches(int valueBytes, int batchBytes, byte[] prefix) throws IOException {
+    SampleBatches(ProduceLoad load, byte[] prefix) throws IOException {
         this.prefix = prefix;
-        this.valueBytes = valueBytes;
+        valueBytes = load.valueBytes();
+        compression = Compression.of(load.compression()).build();
         recordsPerBatch = Math.max(1,
-                (batchBytes - DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
+                (load.batchBytes() - DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
                         / (valueBytes + RECORD_OVERHEAD_BYTES));
     }
 
@@ -39,6 +41,6 @@ final class SampleBatches {
             }
             records[i] = new SimpleRecord(0, value);
         }
-        return MemoryRecords.withIdempotentRecords(Compression.NONE, producerId, (short) 0, 0, records);
+        return MemoryRecords.withIdempotentRecords(compression, producerId, (short) 0, 0, records);
     }
 }

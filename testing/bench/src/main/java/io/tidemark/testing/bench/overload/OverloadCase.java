@@ -3,6 +3,7 @@ package io.tidemark.testing.bench.overload;
 import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.Part;
+import io.tidemark.testing.bench.host.DistantHosts;
 import io.tidemark.testing.bench.host.NodeHeap;
 import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.cluster.ChosenServers;

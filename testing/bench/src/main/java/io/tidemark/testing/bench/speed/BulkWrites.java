@@ -18,10 +18,10 @@ final class BulkWrites implements AutoCloseable {
     static final int MEGABYTES = Integer.getInteger("megabytes", 400);
 
     /** A multiple of 3 nodes and of 4 shards. */
-    private static final int PARTITIONS = Integer.getInteger("partitions", 12);
-    private static final int PRODUCERS = Integer.getInteger("producers", 4);
-    private static final int BATCH_BYTES = Integer.getInteger("batch.bytes", ProduceLoad.DEFAULT_BATCH_BYTES);
-    private static final int WARM_UP_ROUNDS = Integer.getInteger("warm.rounds", 4);
+    static final int PARTITIONS = Integer.getInteger("partitions", 12);
+    static final int PRODUCERS = Integer.getInteger("producers", 4);
+    static final int BATCH_BYTES = Integer.getInteger("batch.bytes", ProduceLoad.DEFAULT_BATCH_BYTES);
+    static final int WARM_UP_ROUNDS = Integer.getInteger("warm.rounds", 4);
 
     /**
      * A size of records.
@@ -53,9 +53,13 @@ final class BulkWrites implements AutoCloseable {
     LoadReport write(ServerCluster cluster, RecordSize size) throws Exception {
         try (LoadTopic topic = LoadTopic.create(cluster, PARTITIONS, Map.of())) {
             settle();
-            return topic.produce(
-                    ProduceLoad.batches(size.bytes(), BATCH_BYTES, PRODUCERS).upToMegabytes(MEGABYTES));
+            return topic.produce(load(size, PRODUCERS));
         }
+    }
+
+    /** Returns the load of one turn. */
+    static ProduceLoad load(RecordSize size, int producers) {
+        return ProduceLoad.batches(size.bytes(), BATCH_BYTES, producers).upToMegabytes(MEGABYTES);
     }
 
     /** Writes what earlier turns have left in dirty pages, and fills the page cache. */

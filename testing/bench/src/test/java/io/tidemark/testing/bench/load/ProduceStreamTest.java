@@ -87,7 +87,7 @@ class ProduceStreamTest {
     }
 
     private ProduceStream stream(ProduceLoad load) throws IOException {
-        SampleBatches samples = new SampleBatches(load.valueBytes(), load.batchBytes(), new byte[0]);
+        SampleBatches samples = new SampleBatches(load, new byte[0]);
         return new ProduceStream(InetSocketAddress.createUnresolved("leader", 9092), new Uuid(1, 2),
                 Map.of(0, samples.next(PRODUCER_ID), 1, samples.next(PRODUCER_ID)),
                 new ProduceStream.Share(load, 0, 1), acknowledged);

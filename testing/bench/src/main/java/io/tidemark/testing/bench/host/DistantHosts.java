@@ -1,4 +1,4 @@
-package io.tidemark.testing.bench.overload;
+package io.tidemark.testing.bench.host;
 
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.NodeHosts;
@@ -13,12 +13,12 @@ import java.util.List;
  * Runs nodes on the loopback interface with a round-trip time between them: brokers and controllers advertise proxies
  * to each other, and clients connect directly. Without a delay there is no proxy, and brokers use the clients' listener.
  */
-final class DistantHosts implements NodeHosts, AutoCloseable {
+public final class DistantHosts implements NodeHosts, AutoCloseable {
     private final NodeHosts hosts;
     private final Duration roundTrip;
     private final List<DelayingProxy> proxies = new ArrayList<>();
 
-    DistantHosts(NodeHosts hosts, Duration roundTrip) {
+    public DistantHosts(NodeHosts hosts, Duration roundTrip) {
         this.hosts = hosts;
         this.roundTrip = roundTrip;
     }

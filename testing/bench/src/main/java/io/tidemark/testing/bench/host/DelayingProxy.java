@@ -1,4 +1,4 @@
-package io.tidemark.testing.bench.overload;
+package io.tidemark.testing.bench.host;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -97,7 +97,7 @@ public final class BatchFrame {
                 : new Found.Whole(magic, length + RecordBatch.LENGTH_PREFIX_BYTES);
     }
 
-    private static int codec(ByteBuffer batch) {
+    static int codec(ByteBuffer batch) {
         return attributes(batch) & CODEC_MASK;
     }
 

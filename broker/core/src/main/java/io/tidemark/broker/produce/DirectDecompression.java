@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.xerial.snappy.SnappyError;
 
 /**
- * The fast path of decompression: a shard's {@link FrameDecompressor}s and the buffer that they write to. They are
- * created at their first use, and freed when the shard's thread ends.
+ * The fast path of decompression: a thread's {@link FrameDecompressor}s and the buffer that they write to. They are
+ * created at their first use, and freed when the thread ends.
  *
  * <p>It refuses no batch. One that is large, unusual or malformed is left to the streams of kafka-clients, so they
  * alone decide what is accepted, and with which error the rest is refused.

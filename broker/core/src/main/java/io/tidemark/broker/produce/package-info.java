@@ -11,7 +11,8 @@
  *
  * <p><b>Threads.</b> All functions here depend only on their arguments and are safe on any thread; each thread has
  * its own buffers for decompression ({@code DirectDecompression}, and {@code DecompressionBuffers} for streams).
- * Decompression runs on the partition's shard; its size is bounded by
+ * Decompression runs on the partition's shard, or on the {@link io.tidemark.broker.produce.ValidationThreads} while it
+ * would limit that shard. Its size is bounded by
  * {@link io.tidemark.replication.log.LogConfig.RecordRules#MAX_UNPACKED_BYTES} or a multiple of the batch's size.
  */
 @NullMarked

@@ -16,6 +16,7 @@ import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.SchemaValidation;
+import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -31,6 +32,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.OsDisk;
@@ -101,6 +103,16 @@ public final class TestBroker implements AutoCloseable {
             return (_, _) -> {
                 throw new AssertionError("this broker has no schema registry");
             };
+        }
+
+        /** Returns the threads that read compressed batches for a busy shard. */
+        default SpareThreads threads() {
+            return SpareThreads.NONE;
+        }
+
+        /** Returns the clock of the handlers. */
+        default Clock clock() {
+            return SystemClock.INSTANCE;
         }
     }
 
@@ -180,13 +192,14 @@ public final class TestBroker implements AutoCloseable {
 
     private List<ApiHandler<?, ?>> handlers(Feature feature, Randomness random) {
         Peers unreachable = (_, _, _, _, callback) -> callback.accept(null);
-        BrokerContext context = new BrokerContext(config, SystemClock.INSTANCE, random, shards.shard(0), io,
+        BrokerContext context = new BrokerContext(config, feature.clock(), random, shards.shard(0), io,
                 images,
                 host, new ReplicaReadings(host.shards(), images), NO_CONTROLLER,
                 new TopicCreator(NO_CONTROLLER),
                 new NoAuthorizer(), () -> unreachable, budgets);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
-        handlers.addAll(new RecordService(context, feature.verifier(), feature.schemas()).handlers());
+        handlers.addAll(new RecordService(context, feature.verifier(), feature.schemas(), feature.threads())
+                .handlers());
         handlers.addAll(List.of(new DescribeLogDirsApi(config, OsDisk.INSTANCE, store, io, host),
                 new AlterReplicaLogDirsApi(config, store, images, host),
                 new DescribeTopicPartitionsApi(config, images),

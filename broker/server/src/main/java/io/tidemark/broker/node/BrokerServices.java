@@ -17,6 +17,7 @@ import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.NodeOperations;
+import io.tidemark.broker.produce.ValidationThreads;
 import io.tidemark.broker.registry.RegistryService;
 import io.tidemark.broker.search.SearchService;
 import io.tidemark.broker.service.BrokerContext;
@@ -89,7 +90,9 @@ final class BrokerServices {
                 new ThrottleStatus(quotas.requests(), network.addressQuotas()),
                 new DiskService(context, replicas.host()),
                 new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
-                new RecordService(broker, transactions.verifier(), registry.validation()),
+                new RecordService(broker, transactions.verifier(), registry.validation(),
+                        ValidationThreads.of(Runtime.getRuntime().availableProcessors(),
+                                replicas.host().shards().size(), faults)),
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, faults),

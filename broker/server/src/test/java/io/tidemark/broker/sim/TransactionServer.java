@@ -8,6 +8,7 @@ import io.tidemark.broker.group.api.OffsetFetchApi;
 import io.tidemark.broker.group.api.TxnOffsetCommitApi;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.peer.SimulatedPeers;
+import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.sim.link.SimulatedLink;
 import io.tidemark.broker.sim.link.SimulatedPeerHandler;
@@ -86,7 +87,7 @@ final class TransactionServer {
                 MemoryBudgets.unlimited());
         requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier, (_, _) -> {
             throw new AssertionError("no simulated topic validates schemas");
-        }));
+        }, SpareThreads.NONE));
         requests.add(new InitProducerIdApi(
                 new ProducerIdBlocks(incarnation.first(), incarnation.broker().id, incarnation::epoch,
                         (_, _, body, _, _, _) -> {

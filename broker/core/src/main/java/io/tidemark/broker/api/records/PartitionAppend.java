@@ -2,6 +2,7 @@ package io.tidemark.broker.api.records;
 
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
+import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceResult;
@@ -31,6 +32,7 @@ final class PartitionAppend implements ProduceListener {
     private List<BatchValidation.InvalidRecord> badRecords = List.of();
     private @Nullable TopicTraffic traffic;
     private ValidatedAppends.@Nullable BatchFindings findings;
+    private @Nullable RecordChecks earlyChecks;
 
     /**
      * Creates an append that is open if the batch is valid, and refused otherwise.
@@ -75,6 +77,18 @@ final class PartitionAppend implements ProduceListener {
     /** Returns null unless the batch has been through schema validation. */
     ValidatedAppends.@Nullable BatchFindings findings() {
         return findings;
+    }
+
+    void setEarlyChecks(RecordChecks checks) {
+        earlyChecks = checks;
+    }
+
+    /** Returns and forgets the checks that {@link ParallelChecks} has made ahead of the append, if any. */
+    @Nullable
+    RecordChecks takeEarlyChecks() {
+        RecordChecks checks = earlyChecks;
+        earlyChecks = null;
+        return checks;
     }
 
     /** Returns whether the batch is still to be appended. */

@@ -8,6 +8,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.SchemaValidation;
+import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -35,20 +37,22 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * <p>Before a transactional batch is appended, the transaction's coordinator verifies that the partition is part of
  * the transaction, or adds it; see {@link TransactionalAppends}. Such a batch must be appended at once, so the stages
- * that can take long come first: schema validation ({@link ValidatedAppends}), and then back-pressure
- * ({@link ClientWrite}).
+ * that can take long come first: decompression on other threads ({@link ParallelChecks}), schema validation
+ * ({@link ValidatedAppends}), and then back-pressure ({@link ClientWrite}).
  */
 public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceResponseData> {
     private final MetadataCache images;
     private final ReplicaHost replicas;
+    private final Map<ShardReplicas, ParallelChecks> checks = new HashMap<>();
     private final ValidatedAppends validated;
     private final TransactionalAppends transactional;
 
     /** @param clock for the validation of timestamps */
     public ProduceApi(MetadataCache images, ReplicaHost replicas, Clock clock,
-            TransactionVerification verification, SchemaValidation schemas) {
+            TransactionVerification verification, SchemaValidation schemas, SpareThreads threads) {
         this.images = images;
         this.replicas = replicas;
+        replicas.shards().forEach(each -> checks.put(each, new ParallelChecks(each.shard(), threads, clock)));
         validated = new ValidatedAppends(schemas, replicas.shards(), clock);
         transactional = new TransactionalAppends(verification);
     }
@@ -95,15 +99,26 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
 
     private void append(ShardReplicas on, List<PartitionAppend> writes,
             ApiRequest<ProduceRequestData> request) {
+        ParallelChecks parallel = checksOf(on);
         for (PartitionAppend append : writes) {
             PartitionLookup lookup = on.find(append.openTarget());
             if (lookup instanceof PartitionLookup.Hosted(Partition partition)
-                    && validated.needsInspection(on.shard(), partition, append))
-                validated.inspect(on.shard(), partition, append,
-                        () -> admit(on, on.find(append.openTarget()), append, request));
+                    && parallel.needsReadAhead(partition, append))
+                parallel.readAhead(partition, append,
+                        () -> inspect(on, on.find(append.openTarget()), append, request));
             else
-                admit(on, lookup, append, request);
+                inspect(on, lookup, append, request);
         }
+    }
+
+    private void inspect(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
+            ApiRequest<ProduceRequestData> request) {
+        if (lookup instanceof PartitionLookup.Hosted(Partition partition)
+                && validated.needsInspection(on.shard(), partition, append))
+            validated.inspect(on.shard(), partition, append,
+                    () -> admit(on, on.find(append.openTarget()), append, request));
+        else
+            admit(on, lookup, append, request);
     }
 
     private void admit(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
@@ -119,34 +134,44 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             ApiRequest<ProduceRequestData> request) {
         if (TransactionalAppends.isTransactional(append, request.body()))
             transactional.appendVerified(on, append, request,
-                    () -> append(on.find(append.openTarget()), append, request.body()));
+                    () -> append(on, on.find(append.openTarget()), append, request.body()));
         else
-            append(lookup, append, request.body());
+            append(on, lookup, append, request.body());
     }
 
-    private void append(PartitionLookup lookup, PartitionAppend append, ProduceRequestData body) {
+    private void append(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
+            ProduceRequestData body) {
         switch (lookup) {
             case PartitionLookup.Hosted hosted ->
-                append(hosted.partition(), append, body);
+                append(on, hosted.partition(), append, body);
             case PartitionLookup.Unavailable unavailable ->
                 append.refuse(unavailable.error(), null);
         }
     }
 
-    private void append(Partition partition, PartitionAppend append, ProduceRequestData body) {
+    private void append(ShardReplicas on, Partition partition, PartitionAppend append,
+            ProduceRequestData body) {
         if (!append.isConditionMetBy(partition)) {
             append.refuse(AppendCondition.NOT_MET, null);
             return;
         }
         append.countIn(partition.traffic());
-        BatchValidation validation = partition.isLeader()
-                ? validated.check(partition, append)
-                : new BatchValidation.Valid(append.openBatch());
-        switch (validation) {
+        switch (check(on, partition, append)) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,
                     AppendOrigin.CLIENT, body.acks(), body.timeoutMs(), ProduceRequest.ANY_EPOCH, append));
             case BatchValidation.Invalid invalid -> append.refuse(invalid, logStartOffset(partition));
         }
+    }
+
+    private BatchValidation check(ShardReplicas on, Partition partition, PartitionAppend append) {
+        if (!partition.isLeader())
+            return new BatchValidation.Valid(append.openBatch());
+        return ValidatedAppends.appliesTo(partition) ? validated.check(partition, append)
+                : checksOf(on).check(partition.log().config(), append);
+    }
+
+    private ParallelChecks checksOf(ShardReplicas on) {
+        return Objects.requireNonNull(checks.get(on));
     }
 
     private static long logStartOffset(Partition partition) {

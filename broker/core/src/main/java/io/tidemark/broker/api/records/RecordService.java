@@ -5,6 +5,7 @@ import io.tidemark.broker.fetch.FetchConnections;
 import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.fetch.FetchSessionSlots;
 import io.tidemark.broker.produce.SchemaValidation;
+import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.service.BrokerContext;
@@ -20,12 +21,18 @@ public final class RecordService implements BrokerService {
     private final BrokerContext context;
     private final TransactionVerification verifier;
     private final SchemaValidation schemas;
+    private final SpareThreads threads;
 
-    /** @param verifier of transactional batches */
-    public RecordService(BrokerContext context, TransactionVerification verifier, SchemaValidation schemas) {
+    /**
+     * @param verifier of transactional batches
+     * @param threads read compressed batches for busy shards; closed with this service
+     */
+    public RecordService(BrokerContext context, TransactionVerification verifier, SchemaValidation schemas,
+            SpareThreads threads) {
         this.context = context;
         this.verifier = verifier;
         this.schemas = schemas;
+        this.threads = threads;
     }
 
     @Override
@@ -37,10 +44,15 @@ public final class RecordService implements BrokerService {
                 config.get(ReplicationKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS), context.randomness()));
         FetchSessionFactory sessions = new FetchSessionFactory(images, replicas,
                 context.budgets().of(StateKind.SESSIONS));
-        return List.of(new ProduceApi(images, replicas, context.clock(), verifier, schemas),
+        return List.of(new ProduceApi(images, replicas, context.clock(), verifier, schemas, threads),
                 new FetchApi(images, sessions, connections,
                         config.get(ReplicationKeys.FETCH_MAX_BYTES), config.usesRackAwareSelector()),
                 new ListOffsetsApi(config, images, replicas), new OffsetForLeaderEpochApi(images, replicas),
                 new DeleteRecordsApi(images, replicas), new DescribeProducersApi(images, replicas));
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        threads.close();
     }
 }

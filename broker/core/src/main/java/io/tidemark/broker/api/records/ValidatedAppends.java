@@ -11,30 +11,23 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the records of batches, with their schemas where the topic requires that. The {@link SchemaValidation} may
+ * Validates the records of batches with their schemas, where the topic requires that. The {@link SchemaValidation} may
  * take a while; later batches of the same producer and partition then wait behind the batch, and other producers go on.
  * That comes before the verification of a transaction, after which a batch must be appended at once.
  *
  * <p>Called on the partitions' shards.
  */
 final class ValidatedAppends {
-    /** The most batches that wait in one queue. The request memory bounds the bytes of all queues. */
-    private static final int MAX_WAITING = 10_000;
-    /** How often a queue looks for results that a full shard has failed to receive. */
-    private static final int POLL_MS = 1_000;
-
     private static final CompletableFuture<Optional<Invalid>> NOT_REFUSED = CompletableFuture
             .completedFuture(Optional.empty());
 
@@ -48,39 +41,32 @@ final class ValidatedAppends {
         }
     }
 
-    private record Waiting(CompletableFuture<?> result, Runnable next) {}
-
     private final SchemaValidation schemas;
     private final Clock clock;
-    /** Each inner map is owned by its shard. */
-    private final Map<Shard, Map<Source, ProducerQueue>> queues = new HashMap<>();
+    /** Each value is owned by its shard. */
+    private final Map<Shard, WaitingBatches<Source>> queues = new HashMap<>();
 
     ValidatedAppends(SchemaValidation schemas, List<ShardReplicas> shards, Clock clock) {
         this.schemas = schemas;
         this.clock = clock;
-        shards.forEach(each -> queues.put(each.shard(), new HashMap<>()));
+        shards.forEach(each -> queues.put(each.shard(), new WaitingBatches<>(each.shard())));
     }
 
     /** Returns whether a batch must pass {@link #inspect}: also if earlier ones wait since validation was still on. */
     boolean needsInspection(Shard shard, Partition partition, PartitionAppend append) {
-        Map<Source, ProducerQueue> ofShard = queuesOf(shard);
-        return rulesOf(partition) != null || (!ofShard.isEmpty() && ofShard.containsKey(new Source(append)));
+        WaitingBatches<Source> ofShard = queuesOf(shard);
+        return appliesTo(partition) || (!ofShard.isEmpty() && ofShard.contains(new Source(append)));
     }
 
     /** Validates the schemas of a batch, and runs {@code next} on the shard when {@link #check} has the result. */
     void inspect(Shard shard, Partition partition, PartitionAppend append, Runnable next) {
         Source source = new Source(append);
-        ProducerQueue queue = queuesOf(shard).get(source);
-        if (queue != null && queue.batches.size() >= MAX_WAITING) {
+        if (queuesOf(shard).isFull(source)) {
             partition.recordRefused(append.openBatch());
             append.refuse(SchemaValidation.RETRY, "Too many batches wait for schema validation.");
             return;
         }
-        CompletableFuture<?> result = start(partition, append);
-        if (queue == null && result.isDone())
-            next.run();
-        else
-            queuesOf(shard).computeIfAbsent(source, _ -> new ProducerQueue(shard, source)).add(result, next);
+        queuesOf(shard).add(source, start(partition, append), next);
     }
 
     private CompletableFuture<?> start(Partition partition, PartitionAppend append) {
@@ -96,11 +82,14 @@ final class ValidatedAppends {
         return findings.refusal();
     }
 
-    /** Returns the batch that a leader must append now, or its refusal. */
+    /** Returns whether a partition's topic validates schemas. */
+    static boolean appliesTo(Partition partition) {
+        return rulesOf(partition) != null;
+    }
+
+    /** Returns the batch that such a topic's leader must append now, or its refusal. */
     BatchValidation check(Partition leader, PartitionAppend append) {
         ByteBuffer batch = append.openBatch();
-        if (rulesOf(leader) == null)
-            return RecordChecks.check(batch, leader.log().config(), clock.wallMs());
         BatchFindings findings = append.findings();
         if (findings == null || !findings.checks().applyTo(leader.log().config())) {
             leader.recordRefused(batch);
@@ -120,39 +109,7 @@ final class ValidatedAppends {
         return partition.log().config().acceptance().records().schemas();
     }
 
-    private Map<Source, ProducerQueue> queuesOf(Shard shard) {
+    private WaitingBatches<Source> queuesOf(Shard shard) {
         return Objects.requireNonNull(queues.get(shard));
-    }
-
-    /** The batches of one source in their order of arrival; it exists while there are any. */
-    private final class ProducerQueue {
-        private final Shard shard;
-        private final Source source;
-        private final Queue<Waiting> batches = new ArrayDeque<>();
-        private Shard.Timer timer;
-
-        ProducerQueue(Shard shard, Source source) {
-            this.shard = shard;
-            this.source = source;
-            timer = shard.schedule(POLL_MS, this::poll);
-        }
-
-        @SuppressWarnings("FutureReturnValueIgnored") // It fails only if the shard is full or closed.
-        void add(CompletableFuture<?> result, Runnable next) {
-            batches.add(new Waiting(result, next));
-            result.thenRun(() -> shard.execute(this::release));
-        }
-
-        private void poll() {
-            timer = shard.schedule(POLL_MS, this::poll);
-            release();
-        }
-
-        private void release() {
-            while (!batches.isEmpty() && batches.element().result().isDone())
-                batches.remove().next().run();
-            if (batches.isEmpty() && queuesOf(shard).remove(source, this))
-                timer.cancel();
-        }
     }
 }

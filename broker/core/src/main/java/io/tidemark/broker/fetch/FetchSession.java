@@ -14,6 +14,8 @@ import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +147,27 @@ public final class FetchSession {
     /** Returns whether the memory budget has room for the partitions that were added since the last fetch. */
     public boolean fitsBudget() {
         return bytes <= memory.bytes() || memory.admits(bytes - memory.bytes());
+    }
+
+    /** Visits the shards that have a part in each fetch. */
+    public void forEachShard(Consumer<Shard> visitor) {
+        for (ShardPart part : parts.values()) {
+            if (part.size > 0)
+                visitor.accept(part.on.shard());
+        }
+    }
+
+    /** Returns null if one shard has all partitions; otherwise the {@link ShardHints hint} for each partition. */
+    @Nullable
+    ToIntFunction<FetchKey> outliers() {
+        if (parts.size() <= 1)
+            return null;
+        ShardPart largest = Collections.max(parts.values(), Comparator.comparingInt(part -> part.size));
+        if (largest.size == resolved.size())
+            return null;
+        return key -> resolved.get(key) instanceof ResolvedPartition found && !found.part.equals(largest)
+                ? replicas.indexOf(found.id.topicPartition())
+                : ShardHints.NONE;
     }
 
     // ---- fetches

@@ -92,6 +92,11 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
                 growth);
     }
 
+    /** Returns the settings for responses of at most this size. */
+    FetchSettings limitedTo(int bytes) {
+        return splitOver(Math.max(1, Math.ceilDiv(maxBytes, bytes)));
+    }
+
     int maxBytesOf(FetchLane lane) {
         return lane == FetchLane.CATCHING_UP ? growth.catchingUpBytes() : maxBytes;
     }

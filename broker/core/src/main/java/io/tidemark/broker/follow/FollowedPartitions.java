@@ -1,6 +1,7 @@
 package io.tidemark.broker.follow;
 
 import io.tidemark.broker.fetch.PipelineFields;
+import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -236,6 +237,9 @@ final class FollowedPartitions {
                     applyPipelined(entry, entry.requested.leaderEpoch(), offset, piece);
                 else
                     apply(entry, entry.requested, piece);
+                int leaderShard = ShardHints.of(each);
+                if (leaderShard != ShardHints.NONE && entry.requested != null)
+                    owner.hinted(entry.partition, entry.requested.leaderEpoch(), leaderShard);
             }
         }
         return bytes;

@@ -44,6 +44,12 @@ final class LeaderFetcher {
         /** Returns the fetcher's part of the memory for growing fetches. */
         long memoryBytes();
 
+        /** Called when the leader names the shard on which it has a partition. */
+        void hinted(Partition partition, int leaderEpoch, int leaderShard);
+
+        /** Called when the connection is established. */
+        void connected();
+
         /** Called when nothing is left to fetch. */
         void idle();
     }
@@ -67,11 +73,11 @@ final class LeaderFetcher {
     private boolean isExtraScheduled;
     private boolean isClosed;
 
-    LeaderFetcher(ShardFetchers.Context context, int leader, FetchLane lane, Owner owner) {
+    LeaderFetcher(ShardFetchers.Context context, int leader, FetchLane lane, FetchSettings settings, Owner owner) {
         this.context = context;
         this.leader = leader;
         this.lane = lane;
-        this.settings = context.settings();
+        this.settings = settings;
         this.owner = owner;
         roundTrip = new RoundTripTime(context.clock());
         sizer = new FetchSizer(settings, lane, roundTrip, context.clock());
@@ -265,6 +271,7 @@ final class LeaderFetcher {
         link = context.connector().open(leader, at.getHost(), at.getPort(), new BrokerLink.Listener() {
             @Override
             public void onConnected() {
+                owner.connected();
                 sendSoon();
             }
 

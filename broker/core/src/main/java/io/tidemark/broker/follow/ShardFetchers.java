@@ -1,5 +1,6 @@
 package io.tidemark.broker.follow;
 
+import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.common.config.NodeConfig;
@@ -14,13 +15,23 @@ import io.tidemark.replication.request.FetchPosition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fetchers for the followers of one shard. Each broker that leads any of them has a {@link LeaderFetcher} for
- * each {@link FetchLane} that is in use. Owned by the shard.
+ * each {@link FetchLane} that is in use. If the leader has the partitions on several shards, its {@link ShardHints} move
+ * them to an extra fetcher for each further shard. Owned by the shard.
  */
 public final class ShardFetchers implements FetchSchedule {
+
+    /** Beyond this many extra fetchers, or those that the memory allows, fetches cross the leader's threads. */
+    static final int MAX_EXTRA_FETCHERS = 32;
+    /** An extra fetcher without partitions is closed after this time. */
+    static final long EXTRA_IDLE_MS = 5_000;
+    /** The memory that an extra fetcher needs, and its largest response in the light lane. */
+    private static final int EXTRA_BYTES = 2 * FetchSizer.MIN_BYTES;
 
     /**
      * The dependencies that all fetchers of the shard share.
@@ -41,12 +52,21 @@ public final class ShardFetchers implements FetchSchedule {
     }
 
     /** Which partitions a fetcher fetches for. */
-    private record Source(int leader, FetchLane lane) {}
+    private record Source(int leader, FetchLane lane, int leaderShard) {
+
+        boolean isExtra() {
+            return leaderShard != ShardHints.NONE;
+        }
+    }
+
+    private record Hint(Partition partition, int leaderEpoch, int leaderShard) {}
 
     private final Context context;
     private final Map<Source, LeaderFetcher> bySource = new HashMap<>();
     private final Map<PartitionKey, LeaderFetcher> byPartition = new HashMap<>();
     private final Map<Integer, BulkTopics> bulkByLeader = new HashMap<>();
+    private final Map<PartitionKey, Hint> hints = new HashMap<>();
+    private int extraFetchers;
 
     /** Creates an instance without connections. */
     public ShardFetchers(EventLoopShard shard, Clock clock, NodeConfig node, LongSupplier brokerEpoch,
@@ -66,11 +86,44 @@ public final class ShardFetchers implements FetchSchedule {
         if (next == null)
             return;
         PartitionKey key = PartitionKey.of(partition.id());
-        LeaderFetcher fetcher = fetcherOf(next.leader(), laneOf(next.leader(), key, partition));
+        LeaderFetcher fetcher = choose(key, next, laneOf(next.leader(), key, partition));
         LeaderFetcher before = byPartition.put(key, fetcher);
         if (before != null && before != fetcher)
             before.forget(key);
         fetcher.ready(key, partition);
+    }
+
+    /** Uses an extra fetcher only once it is connected, so that no writer waits for that. */
+    private LeaderFetcher choose(PartitionKey key, FetchPosition next, FetchLane lane) {
+        Hint hint = lane == FetchLane.CATCHING_UP ? null : hints.get(key);
+        LeaderFetcher extra = hint == null || hint.leaderEpoch != next.leaderEpoch() ? null
+                : openExtra(new Source(next.leader(), lane, hint.leaderShard));
+        return extra != null && extra.isConnected() ? extra : fetcherOf(next.leader(), lane);
+    }
+
+    /** Returns an extra fetcher, or null if it would be one too many. */
+    private @Nullable LeaderFetcher openExtra(Source source) {
+        LeaderFetcher extra = bySource.get(source);
+        if (extra == null && extraFetchers < Math.min(MAX_EXTRA_FETCHERS,
+                context.settings().growth().shardBytes() / EXTRA_BYTES)) {
+            extraFetchers++;
+            extra = bySource.computeIfAbsent(source, this::create);
+            extra.connectAhead();
+        }
+        return extra;
+    }
+
+    private void closeExtraIfIdle(Source source) {
+        LeaderFetcher extra = bySource.get(source);
+        if (extra == null || !extra.isIdle())
+            return;
+        extra.close();
+        bySource.remove(source);
+        extraFetchers--;
+    }
+
+    private Stream<LeaderFetcher> fetchersOf(int leader) {
+        return bySource.entrySet().stream().filter(each -> each.getKey().leader == leader).map(Map.Entry::getValue);
     }
 
     private FetchLane laneOf(int leader, PartitionKey key, Partition partition) {
@@ -88,17 +141,23 @@ public final class ShardFetchers implements FetchSchedule {
         LeaderFetcher bulk = fetcherOf(leader, FetchLane.BULK);
         if (bulk.isConnected()) {
             bulkTopicsOf(leader).add(topicId);
-            fetcherOf(leader, FetchLane.LIGHT).checkLanes(topicId);
+            bySource.forEach((source, fetcher) -> {
+                if (source.leader == leader && source.lane == FetchLane.LIGHT)
+                    fetcher.checkLanes(topicId);
+            });
         } else
             bulk.connectAhead();
     }
 
     private LeaderFetcher fetcherOf(int leader, FetchLane lane) {
-        return bySource.computeIfAbsent(new Source(leader, lane), this::create);
+        return bySource.computeIfAbsent(new Source(leader, lane, ShardHints.NONE), this::create);
     }
 
     private LeaderFetcher create(Source source) {
-        return new LeaderFetcher(context, source.leader, source.lane, new FetcherOwner(source));
+        FetchSettings settings = source.isExtra() && source.lane == FetchLane.LIGHT
+                ? context.settings().limitedTo(EXTRA_BYTES)
+                : context.settings();
+        return new LeaderFetcher(context, source.leader, source.lane, settings, new FetcherOwner(source));
     }
 
     /** Coordinates one fetcher with the others. */
@@ -112,6 +171,22 @@ public final class ShardFetchers implements FetchSchedule {
         @Override
         public void lost(PartitionKey key) {
             byPartition.remove(key);
+            hints.remove(key);
+        }
+
+        @Override
+        public void hinted(Partition partition, int leaderEpoch, int leaderShard) {
+            Hint hint = new Hint(partition, leaderEpoch, leaderShard);
+            if (!hint.equals(hints.put(PartitionKey.of(partition.id()), hint)))
+                readyToFetch(partition);
+        }
+
+        @Override
+        public void connected() {
+            for (Hint each : hints.values()) {
+                if (each.leaderShard == source.leaderShard)
+                    readyToFetch(each.partition);
+            }
         }
 
         @Override
@@ -144,11 +219,10 @@ public final class ShardFetchers implements FetchSchedule {
 
         @Override
         public void idle() {
-            for (FetchLane lane : FetchLane.values()) {
-                LeaderFetcher other = bySource.get(new Source(source.leader, lane));
-                if (other != null && !other.isIdle())
-                    return;
-            }
+            if (source.isExtra())
+                context.shard().schedule(EXTRA_IDLE_MS, () -> closeExtraIfIdle(source));
+            if (!fetchersOf(source.leader).allMatch(LeaderFetcher::isIdle))
+                return;
             context.contact().clear(source.leader);
             bulkByLeader.remove(source.leader);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.fetch.FetchKey;
 import io.tidemark.broker.fetch.FetchSession.SessionResult;
 import io.tidemark.broker.fetch.PipelineFields;
+import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.image.BrokerIds;
@@ -226,6 +227,47 @@ class LeaderFetcherTest {
         shard.run(() -> answerAt(inFlight.getFirst(), 3));
         passMs(1);
         assertThat(partition.log().logEndOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void partitionOnAnotherShardOfTheLeaderHasAConnectionOfItsOwnInThatEpoch() {
+        isReachable = true;
+        passMs(2_000);
+        int usual = requests.getLast().connection();
+
+        answerWithHint(3);
+        int extra = lastRequestAt(1).connection();
+        assertThat(extra).isNotEqualTo(usual);
+
+        assign(LEADER);
+        passMs(ShardFetchers.EXTRA_IDLE_MS + 1);
+        assertThat(closed).containsExactly(extra);
+    }
+
+    @Test
+    void hintsOpenNoMoreConnectionsThanTheMemoryAllows() {
+        isReachable = true;
+        passMs(2_000);
+
+        for (int leaderShard = 0; leaderShard < ShardFetchers.MAX_EXTRA_FETCHERS; leaderShard++)
+            answerWithHint(leaderShard);
+
+        assertThat(connections).isEqualTo(1 + MAX_BYTES / (2 << 20));
+        assertThat(partition.log().logEndOffset()).isEqualTo(ShardFetchers.MAX_EXTRA_FETCHERS);
+    }
+
+    /** Answers the newest request with a record and a hint, and those that then wait on other connections. */
+    private void answerWithHint(int leaderShard) {
+        FetchResponseData response = response(partition.log().logEndOffset(), 100);
+        ShardHints.set(response.responses().getFirst().partitions().getFirst(), leaderShard);
+        int before = requests.size();
+        shard.run(() -> requests.getLast().response().accept(response));
+        passMs(1);
+        while (requests.size() > before + 1 || lastRequest().topics().isEmpty()) {
+            SentRequest outdated = requests.get(before++);
+            shard.run(() -> outdated.response().accept(new FetchResponseData().setSessionId(1)));
+            passMs(1);
+        }
     }
 
     /** Copies three records from a distant leader, and returns the two fetches that are in flight then. */

@@ -125,7 +125,7 @@ class ShardPlacementTest {
         Uuid id = new Uuid(1, 2);
         List<MetadataRecord> records = new ArrayList<>(List.of(Events.topic(id, name)));
         for (int broker = 0; broker < BROKERS; broker++)
-            records.addAll(List.of(Events.registered(broker, 1), Events.unfenced(broker, 1)));
+            records.addAll(List.of(Events.registered(broker, broker + 1), Events.unfenced(broker, broker + 1)));
         for (int number = 0; number < count; number++) {
             int leader = leaderOf.applyAsInt(number);
             records.add(Events.created(

@@ -118,7 +118,7 @@ public final class ClusterBroker {
             process = world.scheduler.process(name);
             process.setDisk(disk);
             process.onCrash(ClusterBroker.this::gone);
-            shards = Stream.generate(() -> process.shard(name)).limit(world.seed.shards()).toList();
+            shards = Stream.generate(() -> process.shard(name)).limit(world.seed.shardsOf(id)).toList();
             Executor io = process.pool(name + " io", IO_THREADS, MAX_WAITING_IO, world.seed.ioDelayMs());
             store = openLogs();
             contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs());

@@ -11,7 +11,7 @@ import java.util.OptionalInt;
  * @param replicas of each partition at first
  * @param minInsync {@code min.insync.replicas}
  * @param flushAll {@code flush.messages=1}, so that the cluster survives a power failure of all machines
- * @param shards of each broker
+ * @param shards of most brokers; see {@link #shardsOf}
  * @param chaosMs how long faults are injected
  * @param ioDelayMs the longest duration of a flush
  * @param lagMs {@code replica.lag.time.max.ms}
@@ -42,6 +42,11 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
                 random.oneIn(2) ? NEVER : 10 + random.nextInt(100),
                 random.oneIn(3) ? OptionalInt.of(100 + random.nextInt(900)) : OptionalInt.empty(),
                 1_000 + random.nextInt(10_000));
+    }
+
+    /** In half of the seeds one broker has a single shard, and so needs a connection for each shard of a leader. */
+    public int shardsOf(int broker) {
+        return seed % 2 == 0 && broker == 1 ? 1 : shards;
     }
 
     /**

@@ -13,6 +13,7 @@ import io.tidemark.broker.fetch.FetchKey;
 import io.tidemark.broker.fetch.FetchSession;
 import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.fetch.PipelineFields;
+import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -296,6 +297,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
 
         private void fetch(FetchSession from, int sessionId, int maxWaitMs) {
             session = from;
+            from.forEachShard(request.connection()::uses);
             int atMost = Math.min(maxBytes, Math.max(0, body.maxBytes()));
             int atLeast = Math.min(body.minBytes(), atMost);
             FetchParams params = replica() < 0 ? new FetchParams(atLeast, atMost, maxWaitMs)
@@ -313,7 +315,10 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
             FetchResponseBuilder builder = new FetchResponseBuilder(view, request.version(),
                     reader(NO_OFFSET));
-            complete(PipelineFields.answer(body, builder.build(sessionId, answers), answers));
+            FetchResponseData response = builder.build(sessionId, answers);
+            if (session != null)
+                ShardHints.addTo(response, body, session);
+            complete(PipelineFields.answer(body, response, answers));
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.tidemark.broker.fetch.FetchKey;
 import io.tidemark.broker.fetch.FetchSession;
 import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.fetch.PipelineFields;
+import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
@@ -133,7 +134,12 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
         open.fetch(new FetchParams(request.minBytes(), request.maxBytes(), request.maxWaitMs(),
                 Math.min(request.maxWaitMs(), HIGH_WATERMARK_WAIT_MS))
                 .withInFlight(PipelineFields.inFlight(request)),
-                answers -> respond(PipelineFields.answer(request, response(answers), answers)));
+                answers -> {
+                    FetchResponseData response = response(answers);
+                    if (knowsPipelining)
+                        ShardHints.addTo(response, request, open);
+                    respond(PipelineFields.answer(request, response, answers));
+                });
         if (requests.size() > 1)
             open.forceComplete();
     }

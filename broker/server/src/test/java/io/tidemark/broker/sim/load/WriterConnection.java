@@ -119,7 +119,7 @@ final class WriterConnection implements ConnectionEvents {
     private boolean reserve(int bytes) {
         boolean isFull = keptBytes >= MAX_UNWRITTEN_BYTES;
         if (next == null && !isFull && keptBytes + bytes > FrameReceiver.FIRST_BUFFER_BYTES)
-            next = memory.reserve(broker.first(), USER, bytes, true, this::read);
+            next = memory.reserve(broker.first(), broker.first(), USER, bytes, true, this::read);
         return next == null ? !isFull : next.isGranted();
     }
 

@@ -1,0 +1,90 @@
+package io.tidemark.broker.api.records;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.api.TestRequests;
+import io.tidemark.broker.fetch.ShardHints;
+import io.tidemark.broker.net.RawClient;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SeveralShardsTest {
+
+    private static final int REQUESTS = 40;
+
+    @TempDir
+    private Path root;
+
+    /** Two connections begin on different shards, so one of them has to move. */
+    @ParameterizedTest
+    @EnumSource(names = {"PRODUCE", "FETCH"})
+    void requestsForOnePartitionSoonCrossNoThreads(ApiKeys key) throws Exception {
+        try (TestBroker broker = new TestBroker(root, "num.shards=2");
+                RawClient first = broker.connect();
+                RawClient second = broker.connect()) {
+            Uuid id = broker.topic("t", 1);
+            long[] handovers = new long[2];
+            for (int round = 0; round < handovers.length; round++) {
+                long before = broker.handovers();
+                for (int i = 0; i < 2 * REQUESTS; i++) {
+                    RawClient client = i % 2 == 0 ? first : second;
+                    client.send(broker.frame(key, key.latestVersion(false), key == ApiKeys.FETCH ? fetch(id) : produce(id)));
+                    client.receive();
+                }
+                handovers[round] = broker.handovers() - before;
+            }
+
+            assertThat(handovers[0]).isGreaterThan(REQUESTS / 2);
+            assertThat(handovers[1]).isZero();
+        }
+    }
+
+    @Test
+    void onlyAFollowerGetsHintsAndOnlyForTheSmallerPartOfItsSession() throws Exception {
+        try (TestBroker broker = new TestBroker(root, "num.shards=2")) {
+            Uuid[] ids = new Uuid[3];
+            for (int i = 0; i < ids.length; i++)
+                ids[i] = broker.topicOn("t" + i, TestBroker.SELF, TestBroker.OTHER);
+            var follower = new FetchRequestData.ReplicaState().setReplicaId(TestBroker.OTHER).setReplicaEpoch(20);
+
+            assertThat(countHints(broker, fetch(ids).setReplicaState(follower))).isOne();
+            assertThat(countHints(broker, fetch(ids[0]).setReplicaState(follower))).isZero();
+            assertThat(countHints(broker, fetch(ids))).isZero();
+        }
+    }
+
+    private static long countHints(TestBroker broker, FetchRequestData request) throws Exception {
+        FetchResponseData response = broker.sendAndReceive(ApiKeys.FETCH, ApiKeys.FETCH.latestVersion(false), request);
+        assertThat(response.responses()).hasSameSizeAs(request.topics());
+        return response.responses().stream()
+                .filter(topic -> ShardHints.of(topic.partitions().getFirst()) != ShardHints.NONE).count();
+    }
+
+    private static ApiMessage produce(Uuid id) {
+        return TestRequests.produce(1, TestRequests.to("t", id,
+                TestRequests.part(0, MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[10])))));
+    }
+
+    private static FetchRequestData fetch(Uuid... ids) {
+        FetchRequestData request = new FetchRequestData();
+        for (Uuid id : ids)
+            request.topics().add(new FetchTopic().setTopicId(id)
+                    .setPartitions(List.of(new FetchPartition().setPartitionMaxBytes(1 << 20))));
+        return request;
+    }
+}

@@ -24,9 +24,6 @@ final class FetchPipeline {
     /** Fetches that are closer together would cost more processor time than the wait that they save is worth. */
     private static final long MIN_GAP_NANOS = 4_000_000;
 
-    /** A small response that takes this many round trips has waited for its records, so there are enough fetches. */
-    private static final int IDLE_ROUND_TRIPS = 2;
-
     private static final long PAUSE_MS = 5_000;
     private static final long NANOS_PER_MS = 1_000_000;
 
@@ -76,6 +73,10 @@ final class FetchPipeline {
         return Math.clamp(roundTrip.shortestNanos() / MIN_GAP_NANOS, 1, ShardFetchSession.MAX_IN_FLIGHT);
     }
 
+    private long gapNanos() {
+        return roundTrip.shortestNanos() / gapsPerRoundTrip();
+    }
+
     // ---- requests
 
     int size() {
@@ -97,7 +98,7 @@ final class FetchPipeline {
 
     /** Returns the rest of the gap after the last fetch; {@link #wantsExtra} must be true. */
     long msUntilExtra() {
-        long dueNanos = inFlight.getLast().sentNanos() + roundTrip.shortestNanos() / gapsPerRoundTrip();
+        long dueNanos = inFlight.getLast().sentNanos() + gapNanos();
         return Math.max(0, Math.ceilDiv(dueNanos - clock.monotonicNanos(), NANOS_PER_MS));
     }
 
@@ -136,9 +137,10 @@ final class FetchPipeline {
         return !inFlight.isEmpty() && ageNanos(inFlight.getFirst()) > targetNanos();
     }
 
+    /** A small response that takes longer has waited for its records, so there are enough fetches. */
     private boolean isPrompt(SentFetch fetch, int recordBytes) {
         return ageNanos(fetch) < (recordBytes >= FetchSettings.HIGH_THROUGHPUT_BYTES ? targetNanos()
-                : IDLE_ROUND_TRIPS * roundTrip.shortestNanos());
+                : roundTrip.recentNanos() + gapNanos());
     }
 
     private long targetNanos() {

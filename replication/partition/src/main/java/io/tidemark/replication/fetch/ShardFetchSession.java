@@ -36,8 +36,8 @@ public final class ShardFetchSession {
     /** How long a fetch without a wait of its own waits for the disk, if it would otherwise get no records. */
     public static final long LOAD_WAIT_MS = 500;
 
-    /** The most pipelined fetches that a follower has in flight in one session. */
-    public static final int MAX_IN_FLIGHT = 10;
+    /** The most pipelined fetches that a follower has in flight in one session. More would barely shorten any wait. */
+    public static final int MAX_IN_FLIGHT = 5;
 
     /**
      * The limits of a fetch.

@@ -51,6 +51,16 @@ class DistributionIT {
     }
 
     @Test
+    void aNodeCompilesJavasCipherEarlyAndSaysNothingOfIt() throws Exception {
+        Result result = runWith("-XX:+PrintVMOptions", HOME.resolve("bin/tidemark"), "node", "--help");
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out()).contains("CompileThresholdScaling,com.sun.crypto.provider.G*")
+                .doesNotContain("CompileCommand: ");
+        for (String name : List.of("GaloisCounterMode", "GCTR", "GHASH"))
+            assertThat(Class.forName("com.sun.crypto.provider." + name)).isNotNull();
+    }
+
+    @Test
     void aCacheOfAnotherJavaIsPassedOverInSilence() throws Exception {
         Path copy = copyOfHome();
         Files.writeString(copy.resolve("lib/commands.aot"), "not a cache");

@@ -9,7 +9,6 @@ import io.tidemark.replication.pages.CachedPages;
 import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.record.LogRegion;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -97,42 +96,98 @@ final class WaitingResponses {
      * @throws IOException if records cannot be read; the connection must be closed then
      */
     void writePiece() throws IOException {
+        if (!isEncrypted)
+            sendParts();
+        else if (isReady())
+            writeUnlessEmpty(nextPieceToEncrypt());
+    }
+
+    private void writeUnlessEmpty(ByteBuf piece) {
+        if (piece.isReadable())
+            channel.write(piece, channel.voidPromise());
+        else
+            piece.release();
+    }
+
+    private void sendParts() throws IOException {
         int left = PIECE_BYTES;
         while (left > 0 && isReady()) {
             switch (parts.getFirst()) {
                 case SendPart.Bytes bytes -> {
                     left -= bytes.sizeInBytes();
-                    bytesInMemory -= bytes.sizeInBytes();
-                    parts.removeFirst();
-                    channel.write(bytes.buffer(), channel.voidPromise());
+                    channel.write(takeFirst(bytes), channel.voidPromise());
                 }
-                case SendPart.Records records ->
-                    left -= write(((SegmentRegion) records.region()).region(), left);
+                case SendPart.Records records -> left -= send(((SegmentRegion) records.region()).region());
             }
         }
     }
 
-    /** Writes or loads a piece of the first part; returns how much of the turn's {@link #PIECE_BYTES} that has used. */
-    private int write(LogRegion records, int left) throws IOException {
+    /** Sends or loads a piece of the first part; returns how much of the turn's {@link #PIECE_BYTES} that has used. */
+    private int send(LogRegion records) throws IOException {
         CachedPages pages = records.file().pages();
         boolean isBackfill = pages != null && pages.isBeforeLoaded(records.position())
                 && !connection.isBroker();
-        int filePieceBytes = isBackfill ? BACKFILL_PIECE_BYTES : FILE_PIECE_BYTES;
-        int count = Math.min(isEncrypted ? left : filePieceBytes, records.bytes() - done);
+        int count = Math.min(isBackfill ? BACKFILL_PIECE_BYTES : FILE_PIECE_BYTES, records.bytes() - done);
         if (count == 0) {
             advance(0);
         } else if (!records.isCached(done, count)) {
             load(records);
-        } else if (isEncrypted) {
-            channel.write(read(records, count), channel.voidPromise());
-            advance(count);
         } else {
             isBusy = true;
             channel.writeAndFlush(
                     new CachedFileRegion(records.retainedSlice(done, count), clock, this::resume),
                     channel.voidPromise());
         }
-        return isEncrypted || isBackfill ? count : PIECE_BYTES / FILE_PIECES_PER_TURN;
+        return isBackfill ? count : PIECE_BYTES / FILE_PIECES_PER_TURN;
+    }
+
+    /** Gathers the next parts in one buffer. If each had its own, Netty would copy them together for the engine. */
+    private ByteBuf nextPieceToEncrypt() throws IOException {
+        if (parts.getFirst() instanceof SendPart.Bytes bytes && bytes.sizeInBytes() > PIECE_BYTES)
+            return takeFirst(bytes);
+        ByteBuf piece = channel.alloc().directBuffer(PIECE_BYTES, PIECE_BYTES);
+        try {
+            fill(piece);
+            return piece;
+        } catch (IOException | RuntimeException e) {
+            piece.release();
+            throw new IOException("failed to read records: " + e.getMessage(), e);
+        }
+    }
+
+    private void fill(ByteBuf piece) throws IOException {
+        while (piece.isWritable() && isReady()) {
+            switch (parts.getFirst()) {
+                case SendPart.Bytes bytes -> {
+                    if (!piece.isWritable(bytes.sizeInBytes()))
+                        return;
+                    piece.writeBytes(takeFirst(bytes));
+                    bytes.release();
+                }
+                case SendPart.Records records -> read(((SegmentRegion) records.region()).region(), piece);
+            }
+        }
+    }
+
+    /** Reads as much of the first part as fits into a piece, or loads it. */
+    private void read(LogRegion records, ByteBuf piece) throws IOException {
+        int count = Math.min(piece.writableBytes(), records.bytes() - done);
+        if (count == 0) {
+            advance(0);
+        } else if (!records.isCached(done, count)) {
+            load(records);
+        } else {
+            records.read(piece.internalNioBuffer(piece.writerIndex(), count), done, count);
+            piece.writerIndex(piece.writerIndex() + count);
+            advance(count);
+        }
+    }
+
+    /** Removes the first part, and returns its buffer for the caller to release. */
+    private ByteBuf takeFirst(SendPart.Bytes first) {
+        parts.removeFirst();
+        bytesInMemory -= first.sizeInBytes();
+        return first.buffer();
     }
 
     private void load(LogRegion records) {
@@ -154,18 +209,6 @@ final class WaitingResponses {
         if (!parts.isEmpty() && done == parts.getFirst().sizeInBytes()) {
             parts.removeFirst().release();
             done = 0;
-        }
-    }
-
-    private ByteBuf read(LogRegion records, int count) throws IOException {
-        ByteBuf piece = channel.alloc().directBuffer(count, count);
-        try {
-            ByteBuffer room = piece.internalNioBuffer(0, count);
-            records.read(room, done, count);
-            return piece.writerIndex(count);
-        } catch (IOException | RuntimeException e) {
-            piece.release();
-            throw new IOException("failed to read records: " + e.getMessage(), e);
         }
     }
 

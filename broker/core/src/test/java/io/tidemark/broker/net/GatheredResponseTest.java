@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +99,35 @@ class GatheredResponseTest {
                     assertThat(((MemoryRecords) each.records()).buffer())
                             .isEqualTo(expected.duplicate().flip());
             }
+        }
+        assertThat(openFiles()).isEmpty();
+    }
+
+    /** The parts in memory fit into the rest of a piece, only into a new piece, or into none. */
+    @ParameterizedTest
+    @ValueSource(ints = {100, WaitingResponses.PIECE_BYTES - 1_000, WaitingResponses.PIECE_BYTES + 1})
+    void partsFromFilesAndMemoryArriveInOrderOverTls(int bytesInMemory) throws Exception {
+        TestAuthority authority = new TestAuthority("authority");
+        try (StandaloneLog log = written(10);
+                TestNetwork network = encrypted(authority, "requested");
+                RawClient client = new TlsClient(authority, null).connect(network.port())) {
+            FetchResponseData response = response();
+            List<PartitionData> partitions = response.responses().getFirst().partitions();
+            List<ByteBuffer> expected = new ArrayList<>();
+            for (int i = 0; i < 3; i++) {
+                LogRegion records = region(log);
+                ByteBuffer inFile = ByteBuffer.allocate(records.bytes());
+                records.read(inFile);
+                ByteBuffer inMemory = ByteBuffer.allocate(bytesInMemory);
+                random.nextBytes(inMemory.array());
+                expected.addAll(List.of(inFile.flip(), inMemory.duplicate()));
+                partitions.add(new PartitionData().setRecords(new SegmentRegion(records)));
+                partitions.add(new PartitionData().setRecords(MemoryRecords.readableRecords(inMemory)));
+            }
+            client.send(fetch(0));
+            network.request(0).responder().respond(response);
+            assertThat(receive(client).responses().getFirst().partitions())
+                    .map(each -> ((MemoryRecords) each.records()).buffer()).isEqualTo(expected);
         }
         assertThat(openFiles()).isEmpty();
     }

@@ -13,7 +13,7 @@ public final class DecompressionLoad {
     /** Long enough that one large batch, or a pause of the collector, does not fill half of it. */
     static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** A smaller batch is read in less time than it takes to wake up two threads. */
+    /** Reading a smaller batch is a minor part of what its request costs. */
     static final int MIN_COSTLY_BYTES = 2 << 10;
 
     private final Clock clock;

@@ -4,6 +4,7 @@ import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.DecompressionLoad;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.broker.produce.SchemaValidation;
+import io.tidemark.broker.produce.SharedReading;
 import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
@@ -23,13 +24,13 @@ final class ParallelChecks {
 
     private record TimedChecks(RecordChecks checks, long nanos) {}
 
-    private final SpareThreads threads;
+    private final SharedReading reading;
     private final Clock clock;
     private final DecompressionLoad load;
     private final WaitingBatches<TopicIdPartition> waiting;
 
     ParallelChecks(Shard shard, SpareThreads threads, Clock clock) {
-        this.threads = threads;
+        reading = new SharedReading(shard, threads);
         this.clock = clock;
         load = new DecompressionLoad(clock);
         waiting = new WaitingBatches<>(shard);
@@ -58,12 +59,9 @@ final class ParallelChecks {
         }
     }
 
-    /** When the threads are full the shard reads the batch, which also slows the arrival of further ones. */
     private void handOver(LogConfig config, PartitionAppend append, Runnable next) {
-        CompletableFuture<TimedChecks> result = new CompletableFuture<>();
-        Runnable reading = () -> result.complete(read(append.openBatch(), config));
-        if (!threads.tryRun(reading))
-            reading.run();
+        ByteBuffer batch = append.openBatch();
+        CompletableFuture<TimedChecks> result = reading.add(batch.remaining(), () -> read(batch, config));
         waiting.add(append.openTarget(), result, () -> {
             append.setEarlyChecks(count(result.resultNow()));
             next.run();

@@ -12,6 +12,7 @@ import io.tidemark.testing.bench.scrape.ScrapedWritesPart;
 import io.tidemark.testing.bench.speed.ColdProducerPart;
 import io.tidemark.testing.bench.speed.FanOutPart;
 import io.tidemark.testing.bench.speed.FlushPart;
+import io.tidemark.testing.bench.speed.HotPartitionPart;
 import io.tidemark.testing.bench.speed.ProductionPart;
 import io.tidemark.testing.bench.speed.ServerBoundPart;
 import io.tidemark.testing.bench.speed.ShardsPart;
@@ -43,6 +44,7 @@ final class ClusterBench {
         PARTS.put("single-records", new SingleRecordsPart());
         PARTS.put("flush", new FlushPart());
         PARTS.put("shards", new ShardsPart());
+        PARTS.put("hot-partition", new HotPartitionPart());
         PARTS.put("fan-out", new FanOutPart());
         PARTS.put("transactions", new TransactionsPart());
         PARTS.put("resting", new RestingPart());

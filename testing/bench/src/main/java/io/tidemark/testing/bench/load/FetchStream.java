@@ -23,12 +23,16 @@ import org.jspecify.annotations.Nullable;
 final class FetchStream implements RequestStream {
     private static final short VERSION = 17;
     private static final int MAX_WAIT_MS = 500;
-    private static final int MAX_BYTES = 1 << 20;
+    private static final int PARTITION_MAX_BYTES = 1 << 20;
+
+    /** A response has room for this share of its partitions' limits. Kafka's 50 MiB would be too much for each stream. */
+    private static final int FULL_PARTITIONS_ONE_IN = 4;
 
     /** Room for the fields of a response beside its records. */
     private static final int RESPONSE_OVERHEAD_BYTES = 64 << 10;
 
     private final Route route;
+    private final int maxBytes;
     private final Uuid topicId;
     private final AcknowledgedRecords acknowledged;
     private final Map<Integer, Long> positions = new HashMap<>();
@@ -43,7 +47,8 @@ final class FetchStream implements RequestStream {
     /** @param startOffsets where to begin in each partition; the first offset of a batch */
     FetchStream(InetSocketAddress leader, Uuid topicId, Map<Integer, Long> startOffsets,
             AcknowledgedRecords acknowledged) {
-        route = new Route(leader, ApiKeys.FETCH, VERSION, MAX_BYTES + RESPONSE_OVERHEAD_BYTES);
+        maxBytes = PARTITION_MAX_BYTES * Math.ceilDiv(startOffsets.size(), FULL_PARTITIONS_ONE_IN);
+        route = new Route(leader, ApiKeys.FETCH, VERSION, maxBytes + RESPONSE_OVERHEAD_BYTES);
         this.topicId = topicId;
         this.acknowledged = acknowledged;
         positions.putAll(startOffsets);
@@ -63,11 +68,11 @@ final class FetchStream implements RequestStream {
         positions.forEach((partition, offset) -> {
             if (sessionEpoch == 0 || moved.contains(partition))
                 topic.partitions().add(new FetchRequestData.FetchPartition().setPartition(partition)
-                        .setFetchOffset(offset).setPartitionMaxBytes(MAX_BYTES));
+                        .setFetchOffset(offset).setPartitionMaxBytes(PARTITION_MAX_BYTES));
         });
         moved.clear();
         return route.frame(
-                new FetchRequestData().setMaxWaitMs(MAX_WAIT_MS).setMinBytes(1).setMaxBytes(MAX_BYTES)
+                new FetchRequestData().setMaxWaitMs(MAX_WAIT_MS).setMinBytes(1).setMaxBytes(maxBytes)
                         .setSessionId(sessionId).setSessionEpoch(sessionEpoch)
                         .setTopics(topic.partitions().isEmpty() ? List.of() : List.of(topic)),
                 ByteBuffer::allocate);

@@ -23,11 +23,12 @@ public final class ProductionPart implements Part {
     private static final int WARM_UP_ROUNDS = Integer.getInteger("warm.rounds", 6);
     private static final int GROUPS = 3;
     private static final int VALUE_BYTES = Integer.getInteger("record.bytes", 1_024);
+
+    /** A turn has a size instead of a duration, or the slower product would be less warm. */
     private static final ProduceLoad LOAD = ProduceLoad
             .batches(VALUE_BYTES, BulkWrites.BATCH_BYTES, BulkWrites.PRODUCERS)
             .compressedWith(CompressionType.forName(System.getProperty("compression", "zstd")))
-            .upToSeconds(Integer.getInteger("seconds", 8))
-            .upToMegabytes(Integer.getInteger("megabytes", 1_000));
+            .upToMegabytes(Integer.getInteger("megabytes", 300));
 
     /** Reading is cheap, so it takes several consumers to use a measurable time. */
     private static final int BACKLOG_CONSUMERS = 4;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * The logs that wait for an I/O thread to open or delete them, from all shards. Each has a task of its own. A task that
- * finds many waiting takes them along, so that they share their syncs. Holds at most one entry for each replica.
+ * finds others waiting takes them along, so that they share their syncs. Holds at most one entry for each replica.
  * Lock-free, and safe on any thread.
  *
  * @param <T> describes a log
@@ -20,13 +20,18 @@ final class BatchingQueue<T> {
 
     private record Waiting<T>(T log, Runnable work, AtomicBoolean isTaken) {}
 
-    private final int minBatchSize;
+    private final int smallBatchSize;
+    private final int minLargeBatchSize;
     private final Consumer<List<T>> sharedWork;
     private final Queue<Waiting<T>> waiting = new ConcurrentLinkedQueue<>();
 
-    /** @param sharedWork runs before the work of each log, for batches of at least {@code minBatchSize} */
-    BatchingQueue(int minBatchSize, Consumer<List<T>> sharedWork) {
-        this.minBatchSize = minBatchSize;
+    /**
+     * @param smallBatchSize the most logs that a task takes while fewer than {@code minLargeBatchSize} wait
+     * @param sharedWork runs before the work of each log, if a task has taken several
+     */
+    BatchingQueue(int smallBatchSize, int minLargeBatchSize, Consumer<List<T>> sharedWork) {
+        this.smallBatchSize = smallBatchSize;
+        this.minLargeBatchSize = minLargeBatchSize;
         this.sharedWork = sharedWork;
     }
 
@@ -43,7 +48,7 @@ final class BatchingQueue<T> {
     }
 
     private void run(List<Waiting<T>> batch) {
-        if (batch.size() >= minBatchSize)
+        if (batch.size() > 1)
             sharedWork.accept(batch.stream().map(Waiting::log).toList());
         batch.forEach(each -> each.work.run());
     }
@@ -64,10 +69,10 @@ final class BatchingQueue<T> {
         return batch;
     }
 
-    /** Leaves no rest that is too small for a batch of its own. */
+    /** Leaves no rest that is too small for a large batch of its own. */
     private int batchSize(int count) {
-        if (count < minBatchSize)
-            return 1;
-        return count - BATCH_SIZE < minBatchSize ? count : BATCH_SIZE;
+        if (count < minLargeBatchSize)
+            return smallBatchSize;
+        return count - BATCH_SIZE < minLargeBatchSize ? count : BATCH_SIZE;
     }
 }

@@ -5,8 +5,11 @@ import org.apache.kafka.common.TopicPartition;
 
 /** The work on a store's logs that waits for I/O threads; shared by all shards. */
 record LogQueues(BatchingQueue<LogStore.NewLog> openings, BatchingQueue<TopicPartition> deletions) {
+    /** Logs of a small batch still have syncs of their own, which on a slow disk should be spread over the threads. */
+    private static final int SMALL_OPENING_BATCH = 10;
+
     LogQueues(LogStore store) {
-        this(new BatchingQueue<>(store.minBulkSize(), store::createInBulk),
-                new BatchingQueue<>(store.minBulkSize(), store::prepareDeletions));
+        this(new BatchingQueue<>(SMALL_OPENING_BATCH, store.minBulkSize(), store::createInBulk),
+                new BatchingQueue<>(1, store.minBulkSize(), store::prepareDeletions));
     }
 }

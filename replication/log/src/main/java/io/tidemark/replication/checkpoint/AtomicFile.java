@@ -75,6 +75,13 @@ public record AtomicFile(Disk disk, Path path) {
         }
     }
 
+    /** Syncs what {@link #writeTemporary} has written, for a caller that does not sync the file system. */
+    public void syncTemporary() throws IOException {
+        try (DiskFile file = disk.open(temporary(), Disk.Mode.READ)) {
+            file.force();
+        }
+    }
+
     /** Replaces the file by the one that {@link #writeTemporary} has written. */
     public void takeName() throws IOException {
         disk.rename(temporary(), path);

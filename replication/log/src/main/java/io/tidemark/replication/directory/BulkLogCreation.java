@@ -10,13 +10,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Creates many empty logs in one log directory. It writes all their files, syncs the file system, renames the files with
- * the topic ids, and syncs it again. So a crash leaves no torn topic id, only empty logs without one, and these get it
- * when they are next opened. Used once, by one thread; blocks.
+ * Creates empty logs in one log directory. It writes all their files, syncs those with the topic ids, renames them, and
+ * syncs the directories; for many logs, each of the two syncs is one of the whole file system. So a crash leaves no torn
+ * topic id, only empty logs without one, and these get it when they are next opened. Used once, by one thread; blocks.
  */
 final class BulkLogCreation {
     private final LogStore.Setup setup;
@@ -32,17 +31,23 @@ final class BulkLogCreation {
         environment = new LogEnvironment(disk, setup.clock(), setup.randomness(), setup.faultHandler(), 1);
     }
 
-    /** Returns the new logs once they are synced to disk. Leaves out partitions of which the directory has any trace. */
-    Map<TopicPartition, PartitionLog> create(List<LogStore.NewLog> logs) throws IOException {
+    /**
+     * Returns the new logs once they are synced to disk. Leaves out partitions of which the directory has any trace.
+     *
+     * @param areMany whether to sync the whole file system, which also waits for the unflushed writes of all others
+     */
+    Map<TopicPartition, PartitionLog> create(List<LogStore.NewLog> logs, boolean areMany) throws IOException {
         for (LogStore.NewLog each : logs) {
             Path path = directory.path().resolve(PartitionDirectoryName.ofLog(each.partition()).toString());
             if (!isCheckpointed(each.partition()) && !disk.exists(path))
                 created.put(each.partition(), createUnsynced(each, path));
         }
-        if (disk.syncFileSystem(directory.path()))
+        if (areMany && disk.syncFileSystem(directory.path())) {
             nameTopicIds();
-        else
+            disk.syncFileSystem(directory.path());
+        } else {
             syncEach();
+        }
         return created;
     }
 
@@ -64,13 +69,14 @@ final class BulkLogCreation {
 
     private void nameTopicIds() throws IOException {
         for (PartitionLog log : created.values()) PartitionMetadata.file(disk, log.directory()).takeName();
-        disk.syncFileSystem(directory.path());
     }
 
-    /** For systems that cannot sync a file system as a whole. */
+    /** Finishes each step for all logs before the next, so that a file system's journal commits it only once. */
     private void syncEach() throws IOException {
         for (PartitionLog log : created.values())
-            new PartitionMetadata(Objects.requireNonNull(log.topicId())).write(disk, log.directory());
+            PartitionMetadata.file(disk, log.directory()).syncTemporary();
+        nameTopicIds();
+        for (PartitionLog log : created.values()) disk.syncDirectory(log.directory());
         disk.syncDirectory(directory.path());
     }
 }

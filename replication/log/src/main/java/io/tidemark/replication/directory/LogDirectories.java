@@ -6,18 +6,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,8 +33,8 @@ final class LogDirectories {
     /** The errors of directories that could not be opened. */
     private final List<IOException> unopened = new ArrayList<>();
 
-    /** The directory of each log that a thread is creating. */
-    private final AtomicReference<List<LogDirectory>> reserved = new AtomicReference<>(List.of());
+    /** How many logs are being created in each directory. The maps are never modified. */
+    private final AtomicReference<Map<LogDirectory, Integer>> reserved = new AtomicReference<>(Map.of());
 
     /** Whether the broker's epoch is recorded in the directories. */
     private volatile boolean isEpochRecorded;
@@ -97,45 +96,49 @@ final class LogDirectories {
     }
 
     /**
-     * Chooses the directory of a new log: the preferred one if it is usable, or else the one with the fewest logs. The log
-     * counts for it until {@link #release}, since several threads create the logs of a topic at the same time.
+     * As {@link #reserve(List)}, for one log.
      *
      * @throws LogOfflineException if no directory is online
      */
-    LogDirectory reserve(@Nullable LogDirectory preferred) {
-        return reserved.updateAndGet(
-                others -> Stream.concat(others.stream(), Stream.of(choose(preferred, others))).toList())
-                .getLast();
-    }
-
-    void release(LogDirectory directory) {
-        reserved.updateAndGet(all -> {
-            List<LogDirectory> others = new ArrayList<>(all);
-            others.remove(directory);
-            return others;
-        });
-    }
-
-    private LogDirectory choose(@Nullable LogDirectory preferred, List<LogDirectory> reservations) {
-        List<LogDirectory> usable = usable();
-        if (preferred != null && usable.contains(preferred))
-            return preferred;
-        return usable.stream()
-                .min(Comparator
-                        .comparingInt(each -> each.logCount() + Collections.frequency(reservations, each)))
+    LogDirectory reserve(LogStore.NewLog log) {
+        return reserve(List.of(log)).keySet().stream().findAny()
                 .orElseThrow(() -> new LogOfflineException(opened.keySet().iterator().next(),
                         new IOException("all log directories are offline")));
     }
 
-    /** Gives each new log its preferred directory, or else the usable one with the fewest logs; none if all are offline. */
-    Map<LogDirectory, List<LogStore.NewLog>> distribute(List<LogStore.NewLog> logs) {
+    /**
+     * Gives each new log its preferred directory, or else the usable one with the fewest logs; none if all are offline.
+     * The logs count for it until {@link #release}, since several threads create those of a topic at the same time.
+     */
+    Map<LogDirectory, List<LogStore.NewLog>> reserve(List<LogStore.NewLog> logs) {
+        while (true) {
+            Map<LogDirectory, Integer> before = Objects.requireNonNull(reserved.get());
+            Map<LogDirectory, List<LogStore.NewLog>> shares = distribute(logs, before);
+            Map<LogDirectory, Integer> after = new HashMap<>(before);
+            shares.forEach((directory, share) -> after.merge(directory, share.size(), Integer::sum));
+            if (reserved.compareAndSet(before, after))
+                return shares;
+        }
+    }
+
+    void release(LogDirectory directory, int count) {
+        reserved.updateAndGet(before -> {
+            Map<LogDirectory, Integer> after = new HashMap<>(before);
+            after.merge(directory, -count, Integer::sum);
+            return after;
+        });
+    }
+
+    private Map<LogDirectory, List<LogStore.NewLog>> distribute(List<LogStore.NewLog> logs,
+            Map<LogDirectory, Integer> reservations) {
         Map<LogDirectory, List<LogStore.NewLog>> shares = new LinkedHashMap<>();
         usable().forEach(each -> shares.put(each, new ArrayList<>()));
         for (LogStore.NewLog log : logs) {
             shares.entrySet().stream()
                     .filter(each -> each.getKey().equals(log.preferred())
                             || !shares.containsKey(log.preferred()))
-                    .min(Comparator.comparingInt(each -> each.getKey().logCount() + each.getValue().size()))
+                    .min(Comparator.comparingInt(each -> each.getKey().logCount() + each.getValue().size()
+                            + reservations.getOrDefault(each.getKey(), 0)))
                     .ifPresent(each -> each.getValue().add(log));
         }
         shares.values().removeIf(List::isEmpty);

@@ -245,7 +245,7 @@ public final class LogStore implements AutoCloseable {
         PartitionLog existing = existing(partition, topicId);
         if (existing != null)
             return existing;
-        LogDirectory directory = directories.reserve(preferred);
+        LogDirectory directory = directories.reserve(new NewLog(partition, topicId, preferred));
         try {
             directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
             PartitionLog log = new LogDirectoryLoader(setup, directory).create(partition, topicId);
@@ -255,37 +255,47 @@ public final class LogStore implements AutoCloseable {
             directory.fail(e);
             throw new LogOfflineException(directory.path(), e);
         } finally {
-            directories.release(directory);
+            directories.release(directory, 1);
         }
     }
 
     /** A log to create, with the arguments of {@link #create(TopicPartition, Uuid, LogDirectory)}. */
     public record NewLog(TopicPartition partition, Uuid topicId, @Nullable LogDirectory preferred) {}
 
-    /** The number of new logs from which on {@link #createInBulk} creates them. Does not block. */
+    /** The number of new logs from which on {@link #createInBulk} syncs whole file systems. Does not block. */
     public int minBulkSize() {
         return setup.logsSyncedAtOnce();
     }
 
     /**
-     * Creates logs with two syncs for each directory, instead of three for each log. The caller then gets each log from
-     * {@link #create}, which also handles what this method leaves out: partitions whose name is in use, those of a
-     * directory that fails, and all if they are too few.
+     * Creates logs that share their syncs. The caller then gets each log from {@link #create}, which also handles what
+     * this method leaves out: partitions whose name is in use, and those of a directory that fails.
      */
     public void createInBulk(List<NewLog> wanted) {
         List<NewLog> missing = wanted.stream().filter(each -> !hasAnyLog(each.partition())).toList();
-        if (missing.size() < minBulkSize())
-            return;
-        directories.distribute(missing).forEach((directory, share) -> {
+        boolean areMany = missing.size() >= minBulkSize();
+        directories.reserve(missing).forEach((directory, share) -> {
             try {
-                directory.checkpointLostLogs(); // the new logs hide that earlier ones are missing
-                addNew(directory, new BulkLogCreation(setup, directory).create(share));
+                addNew(directory, createReserved(directory, share, areMany));
             } catch (IOException e) {
                 directory.fail(e);
             } catch (LogOfflineException e) {
                 directory.fail(new IOException(e.getMessage(), e));
             }
         });
+    }
+
+    /** Ends the reservation as soon as the directory counts the logs, so that other threads do not count them twice. */
+    private Map<TopicPartition, PartitionLog> createReserved(LogDirectory directory, List<NewLog> share,
+            boolean areMany) throws IOException {
+        try {
+            directory.checkpointLostLogs(); // the new logs hide that earlier ones are missing
+            var created = new BulkLogCreation(setup, directory).create(share, areMany);
+            created.forEach(directory::register);
+            return created;
+        } finally {
+            directories.release(directory, share.size());
+        }
     }
 
     private boolean hasAnyLog(TopicPartition partition) {

@@ -34,6 +34,7 @@ class LogCreationTest {
     private static final List<LogStore.NewLog> MANY = IntStream.range(0, 3)
             .mapToObj(number -> new LogStore.NewLog(new TopicPartition("t", number), TOPIC_ID, null))
             .toList();
+    private static final List<LogStore.NewLog> FEW = MANY.subList(0, 2);
 
     @Test
     void aCreatedLogHasItsTopicIdAfterAPowerFailure() throws Exception {
@@ -76,16 +77,26 @@ class LogCreationTest {
     }
 
     @Test
-    void logsCreatedInBulkHaveTheirFilesAfterAPowerFailure() throws Exception {
+    void manyLogsSurviveAPowerFailureWithoutSyncsOfTheirOwn() throws Exception {
+        assertDurableWithout(DiskOperation.SYNC_DIRECTORY, MANY);
+    }
+
+    @Test
+    void fewLogsSurviveAPowerFailureWithoutASyncOfTheFileSystem() throws Exception {
+        assertDurableWithout(DiskOperation.SYNC_FILE_SYSTEM, FEW);
+    }
+
+    private static void assertDurableWithout(DiskOperation unused, List<LogStore.NewLog> logs)
+            throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             SimulatedDisk disk = new SimulatedDisk(seed);
             LogStore store = open(disk);
-            disk.faults().failNext(DiskOperation.SYNC_DIRECTORY, DATA);
-            store.createInBulk(MANY);
+            disk.faults().failNext(unused, DATA);
+            store.createInBulk(logs);
             disk.faults().heal();
             disk.powerFailure(new SeededRandomness(seed));
             disk.restart();
-            for (LogStore.NewLog each : MANY) {
+            for (LogStore.NewLog each : logs) {
                 Path path = DATA.resolve(each.partition().toString());
                 assertThat(disk.names(path)).containsExactlyInAnyOrder("00000000000000000000.log", "no-gaps",
                         "partition.metadata");
@@ -98,30 +109,32 @@ class LogCreationTest {
     @EnumSource(CrashKind.class)
     void anInterruptedBulkCreationCanBeRepeated(CrashKind kind) throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
-            int operations = 1;
-            while (isBulkCreationInterrupted(seed, operations, kind)) operations++;
-            assertThat(operations).isGreaterThan(5 * MANY.size());
+            for (List<LogStore.NewLog> logs : List.of(FEW, MANY)) {
+                int operations = 1;
+                while (isBulkCreationInterrupted(logs, seed, operations, kind)) operations++;
+                assertThat(operations).isGreaterThan(5 * logs.size());
+            }
         }
     }
 
-    private static boolean isBulkCreationInterrupted(int seed, int operations, CrashKind kind)
-            throws Exception {
+    private static boolean isBulkCreationInterrupted(List<LogStore.NewLog> logs, int seed, int operations,
+            CrashKind kind) throws Exception {
         SimulatedDisk disk = new SimulatedDisk(seed);
         LogStore store = open(disk);
         disk.faults().crashInNext(operations, kind);
-        if (catchThrowableOfType(SimulatedCrash.class, () -> store.createInBulk(MANY)) == null)
+        if (catchThrowableOfType(SimulatedCrash.class, () -> store.createInBulk(logs)) == null)
             return false;
         disk.restart();
 
         LogStore again = open(disk);
-        again.createInBulk(MANY);
-        MANY.forEach(each -> again.create(each.partition(), TOPIC_ID));
+        again.createInBulk(logs);
+        logs.forEach(each -> again.create(each.partition(), TOPIC_ID));
         disk.powerFailure(new SeededRandomness(seed));
         disk.restart();
 
         LogStore last = open(disk);
         assertThat(last.lostLogs()).isEmpty();
-        for (LogStore.NewLog each : MANY)
+        for (LogStore.NewLog each : logs)
             assertThat(topicId(disk, last, each.partition())).as("seed %s, operation %s", seed, operations)
                     .isEqualTo(TOPIC_ID);
         return true;
@@ -148,6 +161,16 @@ class LogCreationTest {
         assertThat(open(disk).lostLogs()).containsExactly(PARTITION);
     }
 
+    @Test
+    void logsThatAreBeingCreatedCountForTheirDirectory() throws Exception {
+        LogDirectories directories = new LogDirectories(setup(new SimulatedDisk(1)));
+        directories.open(List.of(Path.of("/a"), Path.of("/b"), Path.of("/c"), Path.of("/d")), 1, "cluster");
+        var first = directories.reserve(FEW);
+        assertThat(directories.reserve(FEW).keySet()).hasSize(2).doesNotContainAnyElementsOf(first.keySet());
+        first.forEach((directory, share) -> directories.release(directory, share.size()));
+        assertThat(directories.reserve(FEW)).isEqualTo(first);
+    }
+
     private static Uuid topicId(SimulatedDisk disk, LogStore store) throws Exception {
         return topicId(disk, store, PARTITION);
     }
@@ -159,10 +182,14 @@ class LogCreationTest {
     }
 
     private static LogStore open(SimulatedDisk disk) throws Exception {
+        return LogStore.open(setup(disk), List.of(DATA), 1, "cluster");
+    }
+
+    private static LogStore.Setup setup(SimulatedDisk disk) {
         SeededRandomness random = new SeededRandomness(1);
         SimulatedClock clock = new SimulatedClock();
         LogEnvironment owner = new LogEnvironment(disk, clock, random, FAULTS, 10);
-        return LogStore.open(new LogStore.Setup(disk, clock, random, FAULTS, _ -> owner,
-                _ -> LogConfig.DEFAULT, 1, 2, new StopRequest()), List.of(DATA), 1, "cluster");
+        return new LogStore.Setup(disk, clock, random, FAULTS, _ -> owner,
+                _ -> LogConfig.DEFAULT, 1, MANY.size(), new StopRequest());
     }
 }

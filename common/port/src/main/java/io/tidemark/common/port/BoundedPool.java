@@ -1,7 +1,7 @@
 package io.tidemark.common.port;
 
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A thread pool with a bounded queue for work that blocks: fsync, cold reads, opening and recovering logs. A task must
  * not throw; an exception that escapes from one goes to the {@link FaultHandler}. Threads are never interrupted, since
  * an interrupt would close the file that the thread is using; a thread that has been idle for {@link #IDLE_SECONDS}
- * ends. Safe on any thread.
+ * ends. A pool without tasks takes no memory for its queue either. Safe on any thread.
  */
 public final class BoundedPool implements Executor {
     /**
@@ -37,7 +37,7 @@ public final class BoundedPool implements Executor {
         this.faults = faults;
         AtomicInteger made = new AtomicInteger();
         this.pool = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(maxWaiting), task -> {
+                new LinkedBlockingQueue<>(maxWaiting), task -> {
                     Thread thread = new Thread(task, name + "-" + made.getAndIncrement());
                     thread.setDaemon(true);
                     return thread;

@@ -41,6 +41,13 @@ final class BoundedPoolTest {
     }
 
     @Test
+    void theLimitOfTheQueueReservesNoMemory() throws Exception {
+        // No heap can hold an array of this length.
+        BoundedPool unused = new BoundedPool("unused", 1, Integer.MAX_VALUE, faults);
+        assertThat(unused.close(TIMEOUT_MS)).isTrue();
+    }
+
+    @Test
     void whatEscapesFromATaskIsABrokenInvariantAndTheNextOneRuns() throws Exception {
         pool.execute(() -> {
             throw new IllegalStateException("oh");

@@ -14,6 +14,8 @@ import java.nio.ByteBuffer;
 final class GatheredResponse {
     /** The largest response that is copied; above, sendfile is cheaper. */
     static final int MAX_BYTES = 256 << 10;
+    /** The same for the mean of its file regions, each of which costs a call of sendfile. */
+    static final int MAX_REGION_BYTES = 64 << 10;
 
     private GatheredResponse() {}
 
@@ -21,12 +23,15 @@ final class GatheredResponse {
     static boolean shouldCopy(OutgoingFrame frame) {
         if (frame.parts().size() < 2 || frame.sizeInBytes() > MAX_BYTES)
             return false;
+        long regions = 0;
         for (SendPart part : frame.parts()) {
-            if (part instanceof SendPart.Records records
-                    && !((SegmentRegion) records.region()).region().isCachedFrom(0))
-                return false;
+            if (part instanceof SendPart.Records records) {
+                if (!((SegmentRegion) records.region()).region().isCachedFrom(0))
+                    return false;
+                regions++;
+            }
         }
-        return true;
+        return frame.sizeInBytes() <= regions * MAX_REGION_BYTES;
     }
 
     /**

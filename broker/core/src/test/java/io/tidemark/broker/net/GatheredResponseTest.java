@@ -201,21 +201,24 @@ class GatheredResponseTest {
         assertThat(openFiles()).isEmpty();
     }
 
-    @Test
-    void aCopyCountsBeforeTheEndOfItsTurn() throws Exception {
-        try (StandaloneLog log = written(20);
+    /** The same bytes in a single region are left to sendfile, and take no memory. */
+    @ParameterizedTest
+    @CsvSource({"4, true", "1, false"})
+    void aCopyCountsBeforeTheEndOfItsTurn(int regions, boolean isCopied) throws Exception {
+        try (StandaloneLog log = written(20 / regions);
                 TestNetwork network = network();
                 RawClient client = network.client()) {
             client.send(fetch(0));
             TestNetwork.ReceivedRequest request = network.request(0);
-            FetchResponseData response = response(region(log));
+            FetchResponseData response = response(
+                    Stream.generate(() -> region(log)).limit(regions).toArray(LogRegion[]::new));
 
             long counted = CompletableFuture.supplyAsync(() -> {
                 request.responder().respond(response);
                 return network.unsent.total();
             }, request.connection().shard()).get();
 
-            assertThat(counted).isGreaterThan(20L * BATCH_BYTES);
+            assertThat(counted > 20L * BATCH_BYTES).isEqualTo(isCopied);
         }
     }
 

@@ -47,16 +47,15 @@ final class ParallelChecks {
                 && !ValidatedAppends.appliesTo(partition);
     }
 
-    /** Has a costly batch read, and runs {@code next} on the shard when it is the batch's turn. */
+    /**
+     * Has a costly batch read, and runs {@code next} on the shard when it is the batch's turn. None is refused, which
+     * would lose it with acks=0: the wait is short, and a connection with too many unwritten records is not read.
+     */
     void readAhead(Partition partition, PartitionAppend append, Runnable next) {
-        if (waiting.isFull(append.openTarget())) {
-            partition.recordRefused(append.openBatch());
-            append.refuse(SchemaValidation.RETRY, "Too many batches wait for validation.");
-        } else if (shouldHandOver(partition, append)) {
+        if (shouldHandOver(partition, append))
             handOver(partition.log().config(), append, next);
-        } else {
+        else
             waiting.add(append.openTarget(), NOTHING_TO_READ, next);
-        }
     }
 
     private void handOver(LogConfig config, PartitionAppend append, Runnable next) {

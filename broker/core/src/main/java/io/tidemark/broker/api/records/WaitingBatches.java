@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * arrival. Owned by the shard.
  */
 final class WaitingBatches<K> {
-    /** The most batches that wait in one queue. The request memory bounds the bytes of all queues. */
+    /** A queue with this many batches is full. The request memory bounds the bytes of all queues. */
     static final int MAX_WAITING = 10_000;
 
     /** How often a queue looks for results that a full shard has failed to receive. */
@@ -35,7 +35,7 @@ final class WaitingBatches<K> {
         return queues.containsKey(key);
     }
 
-    /** Returns whether another batch with this key must be refused. */
+    /** Returns whether a caller whose results may take long must refuse another batch with this key. */
     boolean isFull(K key) {
         BatchQueue queue = queues.get(key);
         return queue != null && queue.batches.size() >= MAX_WAITING;

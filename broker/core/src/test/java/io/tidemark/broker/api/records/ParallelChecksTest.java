@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.api.TestRequests;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.produce.SpareThreads;
@@ -21,6 +22,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -135,6 +137,21 @@ class ParallelChecksTest {
         handedOver.getFirst().run();
         for (int offset = 0; offset < codecs.size(); offset++)
             assertThat(receive().baseOffset()).isEqualTo(offset);
+    }
+
+    @Test
+    void noBatchIsRefusedHoweverManyWaitBehindOneThatIsBeingRead() throws Exception {
+        Runnable reading = handOver(T0);
+        var small = Stream.generate(() -> part(0, TestRequests.records(T0))).limit(WaitingBatches.MAX_WAITING);
+        client.send(broker.frame(ApiKeys.PRODUCE, BY_NAME_VERSION,
+                produce(1, to("t", id).setPartitionData(small.toList()))));
+        writeToOtherPartition();
+
+        reading.run();
+        receive();
+        receive();
+
+        assertThat(broker.endOf("t", 0)).isEqualTo(1 + WaitingBatches.MAX_WAITING);
     }
 
     @Test

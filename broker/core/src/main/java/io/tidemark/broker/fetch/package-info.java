@@ -20,4 +20,3 @@
  */
 @NullMarked
 package io.tidemark.broker.fetch;
-

@@ -73,7 +73,8 @@ final class LeaderFetcher {
     private boolean isExtraScheduled;
     private boolean isClosed;
 
-    LeaderFetcher(ShardFetchers.Context context, int leader, FetchLane lane, FetchSettings settings, Owner owner) {
+    LeaderFetcher(ShardFetchers.Context context, int leader, FetchLane lane, FetchSettings settings,
+            Owner owner) {
         this.context = context;
         this.leader = leader;
         this.lane = lane;

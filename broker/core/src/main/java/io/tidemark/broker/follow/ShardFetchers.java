@@ -123,7 +123,8 @@ public final class ShardFetchers implements FetchSchedule {
     }
 
     private Stream<LeaderFetcher> fetchersOf(int leader) {
-        return bySource.entrySet().stream().filter(each -> each.getKey().leader == leader).map(Map.Entry::getValue);
+        return bySource.entrySet().stream().filter(each -> each.getKey().leader == leader)
+                .map(Map.Entry::getValue);
     }
 
     private FetchLane laneOf(int leader, PartitionKey key, Partition partition) {

@@ -34,4 +34,3 @@
  */
 @NullMarked
 package io.tidemark.broker.follow;
-

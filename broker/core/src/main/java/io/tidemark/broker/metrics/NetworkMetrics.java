@@ -13,7 +13,6 @@ import io.tidemark.common.metrics.RecentValues;
 import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.EventLoopShard;
-import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

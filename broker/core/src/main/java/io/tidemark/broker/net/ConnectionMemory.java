@@ -81,7 +81,8 @@ final class ConnectionMemory {
             boolean isWrite = receiver.nextApiKey() == ApiKeys.PRODUCE.id;
             isWriter |= isWrite;
             if (needsReservation(isWrite))
-                next = memory.reserve(connection.shard().host(), connection.shard(), connection.user(), receiver.nextLength(), isWrite,
+                next = memory.reserve(connection.shard().host(), connection.shard(), connection.user(),
+                        receiver.nextLength(), isWrite,
                         connection::regulate);
         }
         return mayRead();

@@ -1,7 +1,6 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.replication.directory.LogDirectory;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;

@@ -41,7 +41,6 @@ import io.tidemark.replication.throttle.ReplicationThrottle;
 import io.tidemark.replication.throttle.ReplicationThrottles;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -63,8 +62,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicaHost {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaHost.class);
-
-    
 
     /**
      * The dependencies of the host.

@@ -34,8 +34,8 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.OsDisk;
@@ -155,7 +155,8 @@ public final class TestBroker implements AutoCloseable {
         Path file = Files.write(root.resolve("server.properties"),
                 List.of("process.roles=broker", "node.id=1",
                         "listeners=PLAINTEXT://127.0.0.1:0", "controller.quorum.voters=9@127.0.0.1:9",
-                        "controller.listener.names=CONTROLLER", "num.shards=1", "fetch.max.bytes=" + MAX_FETCH_BYTES,
+                        "controller.listener.names=CONTROLLER", "num.shards=1",
+                        "fetch.max.bytes=" + MAX_FETCH_BYTES,
                         "max.incremental.fetch.session.cache.slots=" + FETCH_SLOTS,
                         "log.dirs=" + root.resolve("a") + "," + root.resolve("b"), String.join("\n", lines)));
         config = new ConfigLoader(OsDisk.INSTANCE, root).load(file).config();
@@ -164,10 +165,13 @@ public final class TestBroker implements AutoCloseable {
         shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), faults);
         ShardPlacement placement = new ShardPlacement(SELF, shards.size(), _ -> 0);
         ProducerBudget producers = new ProducerBudget(budgets.of(StateKind.PRODUCERS));
-        environments = shards.all().stream().map(_ -> new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
-                new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS, producers)).toList();
+        environments = shards.all().stream()
+                .map(_ -> new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
+                        new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS, producers))
+                .toList();
         store = LogStore.open(new LogStore.Setup(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
-                new FailingFaultHandler(), each -> environments.get(placement.shardOf(each)), _ -> LogConfig.DEFAULT, 1), config.logDirs(),
+                new FailingFaultHandler(), each -> environments.get(placement.shardOf(each)),
+                _ -> LogConfig.DEFAULT, 1), config.logDirs(),
                 SELF,
                 "cluster");
         images = new MetadataCache(config, null);

@@ -43,7 +43,8 @@ class MovingConnectionTest {
     @CsvSource({"PLAINTEXT, ''", "SSL, ''", "SSL, ssl.cipher.suites=TLS_AES_128_GCM_SHA256"})
     void requestsAndResponsesInFlightKeepTheirOrder(String protocol, String settings) throws Exception {
         try (TestNetwork network = listen(protocol, settings);
-                RawClient client = protocol.equals("SSL") ? new TlsClient(AUTHORITY, null).connect(network.port())
+                RawClient client = protocol.equals("SSL")
+                        ? new TlsClient(AUTHORITY, null).connect(network.port())
                         : network.client()) {
             network.work = request -> {
                 ReceivedRequest last = network.requests.getLast();
@@ -73,7 +74,8 @@ class MovingConnectionTest {
                 int number = i;
                 CompletableFuture<Boolean> ran = new CompletableFuture<>();
                 connection.shard().execute(() -> {
-                    connection.shard().schedule(1, () -> timersInShard.addAndGet(connection.shard().inShard() ? 1 : 0));
+                    connection.shard().schedule(1,
+                            () -> timersInShard.addAndGet(connection.shard().inShard() ? 1 : 0));
                     network.sender.accept(connection);
                     ran.complete(order.add(number));
                 });
@@ -103,10 +105,12 @@ class MovingConnectionTest {
             }
             network.requests.forEach(each -> each.responder().respondNothing());
 
-            Waits.until("all have ended", () -> network.ended.get() == REQUESTS && network.connectionCount() == 0);
+            Waits.until("all have ended",
+                    () -> network.ended.get() == REQUESTS && network.connectionCount() == 0);
             for (int i = 0; i < SHARDS; i++) {
                 Shard shard = network.shard(i);
-                assertThat(CompletableFuture.supplyAsync(() -> network.counters.clientsOf(shard).open().size(), shard)
+                assertThat(CompletableFuture
+                        .supplyAsync(() -> network.counters.clientsOf(shard).open().size(), shard)
                         .get()).isZero();
             }
         }
@@ -118,7 +122,8 @@ class MovingConnectionTest {
                 listeners=%1$s://127.0.0.1:0
                 inter.broker.listener.name=%1$s
                 listener.security.protocol.map=%1$s:%1$s,CONTROLLER:PLAINTEXT
-                """.formatted(protocol) + AUTHORITY.settings(directory, AUTHORITY.issue("CN=node")) + settings);
+                """.formatted(protocol) + AUTHORITY.settings(directory, AUTHORITY.issue("CN=node"))
+                + settings);
         network.sender = connection -> {
             if (!Thread.currentThread().equals(lastThread))
                 moves.incrementAndGet();

@@ -30,7 +30,8 @@ class ShardPlacementTest {
         for (int shards = 1; shards <= 32; shards++) {
             ShardPlacement placement = placed(0, shards, topic("orders", count, leaderOf));
 
-            assertThat(busiest(placement, partitions("orders", count))).isEqualTo(Math.ceilDiv(count, shards));
+            assertThat(busiest(placement, partitions("orders", count)))
+                    .isEqualTo(Math.ceilDiv(count, shards));
             for (int leader : new int[] {0, 1, 2}) {
                 List<TopicPartition> led = partitions("orders", count)
                         .filter(each -> leaderOf.applyAsInt(each.partition()) == leader).toList();
@@ -66,7 +67,8 @@ class ShardPlacementTest {
         ShardPlacement placement = new ShardPlacement(0, 4, shard -> shard == 2 ? 0.9 : 0.1);
         for (int i = 0; i < 20; i++) {
             placement.add(topic("small-" + i, 3, _ -> 0));
-            assertThat(partitions("small-" + i, 3).map(placement::shardOf)).containsExactlyInAnyOrder(0, 1, 3);
+            assertThat(partitions("small-" + i, 3).map(placement::shardOf)).containsExactlyInAnyOrder(0, 1,
+                    3);
         }
         placement.add(topic("large", 8, _ -> 0));
         assertThat(busiest(placement, partitions("large", 8))).isEqualTo(2);
@@ -125,7 +127,8 @@ class ShardPlacementTest {
         Uuid id = new Uuid(1, 2);
         List<MetadataRecord> records = new ArrayList<>(List.of(Events.topic(id, name)));
         for (int broker = 0; broker < BROKERS; broker++)
-            records.addAll(List.of(Events.registered(broker, broker + 1), Events.unfenced(broker, broker + 1)));
+            records.addAll(
+                    List.of(Events.registered(broker, broker + 1), Events.unfenced(broker, broker + 1)));
         for (int number = 0; number < count; number++) {
             int leader = leaderOf.applyAsInt(number);
             records.add(Events.created(

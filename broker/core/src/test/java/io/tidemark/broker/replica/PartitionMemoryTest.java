@@ -64,7 +64,8 @@ class PartitionMemoryTest {
                 "listeners=PLAINTEXT://broker:9092",
                 "controller.quorum.voters=9@controller:9093", "controller.listener.names=CONTROLLER");
         MetadataCache images = new MetadataCache(node, null);
-        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(shard), new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
+        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(shard),
+                new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 1_000, 1), scheduler.clock(), faults, images, _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));
         memory = new PartitionMemory(node, images, host, budget);

@@ -49,7 +49,8 @@ class PlacementUpdatesTest {
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedProcess process = scheduler.process("broker");
-    private final List<SimulatedShard> shards = Stream.generate(() -> process.shard("shard")).limit(SHARDS).toList();
+    private final List<SimulatedShard> shards = Stream.generate(() -> process.shard("shard")).limit(SHARDS)
+            .toList();
     private final List<LogEnvironment> owners = new ArrayList<>();
     private final double[] utilization = new double[SHARDS];
     private final ShardPlacement placement = new ShardPlacement(SELF, SHARDS, shard -> utilization[shard]);
@@ -65,10 +66,12 @@ class PlacementUpdatesTest {
         store = LogStore.open(new LogStore.Setup(disk, scheduler.clock(), random, faults,
                 each -> owners.get(placement.shardOf(each)), _ -> LogConfig.DEFAULT, 1),
                 List.of(Path.of("/a"), Path.of("/b")), SELF, "cluster");
-        NodeConfig node = NodeConfigs.of("process.roles=broker", "node.id=" + SELF, "listeners=PLAINTEXT://broker:9092",
+        NodeConfig node = NodeConfigs.of("process.roles=broker", "node.id=" + SELF,
+                "listeners=PLAINTEXT://broker:9092",
                 "controller.quorum.voters=9@controller:9093", "controller.listener.names=CONTROLLER");
         host = new ReplicaHost(new ReplicaHost.Dependencies(node, shards, placement, store,
-                process.pool("io", 1, 10, 1), scheduler.clock(), faults, new MetadataCache(node, null), _ -> _ -> {},
+                process.pool("io", 1, 10, 1), scheduler.clock(), faults, new MetadataCache(node, null),
+                _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));
         host.onRegistered(5);
         apply(Events.registered(SELF, 5), Events.unfenced(SELF, 5));

@@ -56,7 +56,8 @@ class ReplicaHostTest {
                 "listeners=PLAINTEXT://broker:9092",
                 "controller.quorum.voters=9@controller:9093", "controller.listener.names=CONTROLLER");
         SimulatedProcess process = scheduler.process("broker");
-        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")), new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
+        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")),
+                new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 10, 1), scheduler.clock(), faults,
                 new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000)), _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));

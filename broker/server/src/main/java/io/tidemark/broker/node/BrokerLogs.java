@@ -1,7 +1,6 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.placement.ShardPlacement;
-import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.config.key.ThreadKeys;

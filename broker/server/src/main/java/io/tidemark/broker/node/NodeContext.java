@@ -37,7 +37,8 @@ import org.apache.kafka.common.Node;
  * @param linkSecurity secures the connections to other brokers
  * @param controllerStart returns why the controller of this node is not ready yet
  */
-record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards, ShardPlacement placement,
+record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards,
+        ShardPlacement placement,
         EventLoopShard metadataShard, LogStore store,
         Executor io, Executor lookups, MetadataCache images, Forwarding forwarding, BrokerTls tls,
         NodeAuthentication authentication, LinkSecurity linkSecurity, MemoryBudgets budgets,

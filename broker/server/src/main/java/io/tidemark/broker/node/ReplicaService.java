@@ -94,7 +94,8 @@ final class ReplicaService implements BrokerService {
         repairCalls = context.shards().all().stream().map(this::connect).toList();
         damaged = new DamagedReplicas(context.environment().clock());
         host = new ReplicaHost(new ReplicaHost.Dependencies(context.config(), context.shards().all(),
-                context.placement(), context.store(), context.io(), context.environment().clock(), context.environment().faults(),
+                context.placement(), context.store(), context.io(), context.environment().clock(),
+                context.environment().faults(),
                 context.images(), fetchers::get, this::propose, this::copies, damaged, this::extend));
         recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
         logEnds = new LogEndReporter(context.config().nodeId(), context.metadataShard(), host);

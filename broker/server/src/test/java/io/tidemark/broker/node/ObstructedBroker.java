@@ -106,7 +106,8 @@ final class ObstructedBroker implements AutoCloseable {
                 budgets.of(StateKind.CONNECTIONS));
         network.bind(shards);
         services = new BrokerServices(
-                new NodeContext(config, environment, shards, placement, shards.shard(0), store, this::runOnIo, io,
+                new NodeContext(config, environment, shards, placement, shards.shard(0), store, this::runOnIo,
+                        io,
                         images,
                         new ForwardingToController(shards.shard(0), (_, _, done) -> done.accept(failure())),
                         tls, security.authentication(), LinkSecurity.NONE, budgets, BrokerPlugins.NONE,

@@ -37,7 +37,8 @@ final class UnstartedServices {
         NodeEnvironment environment = new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 new SeededRandomness(1), new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest());
         ShardPlacement placement = new ShardPlacement(config.nodeId(), shards.size(), _ -> 0);
-        store = BrokerLogs.open(config, environment, shards.all(), placement, MemoryBudgets.unlimited(), "cluster");
+        store = BrokerLogs.open(config, environment, shards.all(), placement, MemoryBudgets.unlimited(),
+                "cluster");
         MetadataCache images = new MetadataCache(config, null);
         images.set(image);
         ConnectionSecurity security = new ConnectionSecurity(BrokerTls.load(config, null).listeners(),

@@ -123,7 +123,8 @@ public final class ClusterBroker {
             store = openLogs();
             contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs());
             images = new MetadataCache(world.configOf(id), contact);
-            replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards, new ShardPlacement(id, shards.size(), _ -> 0), store, io,
+            replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards,
+                    new ShardPlacement(id, shards.size(), _ -> 0), store, io,
                     world.scheduler.clock(), world.faults, images, place -> fetchers(shards.get(place)),
                     this::propose, _ -> RepairSource.NONE, DamageListener.NONE, this::extend));
             logEnds = new LogEndReporter(id, first(), replicas);

@@ -3,7 +3,6 @@ package io.tidemark.broker.api.records;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.DecompressionLoad;
 import io.tidemark.broker.produce.RecordChecks;
-import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.produce.SharedReading;
 import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.common.port.Clock;

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // A failed step closes the channel, which is handled.
 public final class ConnectionShard implements Shard {
 
-    private static final AttributeKey<ConnectionShard> OF_CHANNEL = AttributeKey.valueOf(ConnectionShard.class,
+    private static final AttributeKey<ConnectionShard> OF_CHANNEL = AttributeKey.valueOf(
+            ConnectionShard.class,
             "shard");
 
     /** The connection, which has some state in its host. */

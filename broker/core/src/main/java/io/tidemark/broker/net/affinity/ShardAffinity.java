@@ -1,6 +1,5 @@
 package io.tidemark.broker.net.affinity;
 
-
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;
@@ -53,7 +52,8 @@ public final class ShardAffinity {
             return firstHost;
         if (lead < DECIDING_VOTES || !(favourite instanceof EventLoopShard target) || target.equals(host))
             return null;
-        boolean isAdmitted = isBroker ? !policy.isOverloaded(target, host) : policy.tryAdmit(host, target, nowMs);
+        boolean isAdmitted = isBroker ? !policy.isOverloaded(target, host)
+                : policy.tryAdmit(host, target, nowMs);
         return isAdmitted ? target : null;
     }
 

@@ -142,7 +142,8 @@ class ParallelChecksTest {
     @Test
     void noBatchIsRefusedHoweverManyWaitBehindOneThatIsBeingRead() throws Exception {
         Runnable reading = handOver(T0);
-        var small = Stream.generate(() -> part(0, TestRequests.records(T0))).limit(WaitingBatches.MAX_WAITING);
+        var small = Stream.generate(() -> part(0, TestRequests.records(T0)))
+                .limit(WaitingBatches.MAX_WAITING);
         client.send(broker.frame(ApiKeys.PRODUCE, BY_NAME_VERSION,
                 produce(1, to("t", id).setPartitionData(small.toList()))));
         writeToOtherPartition();

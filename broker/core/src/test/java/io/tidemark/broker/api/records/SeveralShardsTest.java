@@ -43,7 +43,8 @@ class SeveralShardsTest {
                 long before = broker.handovers();
                 for (int i = 0; i < 2 * REQUESTS; i++) {
                     RawClient client = i % 2 == 0 ? first : second;
-                    client.send(broker.frame(key, key.latestVersion(false), key == ApiKeys.FETCH ? fetch(id) : produce(id)));
+                    client.send(broker.frame(key, key.latestVersion(false),
+                            key == ApiKeys.FETCH ? fetch(id) : produce(id)));
                     client.receive();
                 }
                 handovers[round] = broker.handovers() - before;
@@ -60,7 +61,8 @@ class SeveralShardsTest {
             Uuid[] ids = new Uuid[3];
             for (int i = 0; i < ids.length; i++)
                 ids[i] = broker.topicOn("t" + i, TestBroker.SELF, TestBroker.OTHER);
-            var follower = new FetchRequestData.ReplicaState().setReplicaId(TestBroker.OTHER).setReplicaEpoch(20);
+            var follower = new FetchRequestData.ReplicaState().setReplicaId(TestBroker.OTHER)
+                    .setReplicaEpoch(20);
 
             assertThat(countHints(broker, fetch(ids).setReplicaState(follower))).isOne();
             assertThat(countHints(broker, fetch(ids[0]).setReplicaState(follower))).isZero();
@@ -69,7 +71,8 @@ class SeveralShardsTest {
     }
 
     private static long countHints(TestBroker broker, FetchRequestData request) throws Exception {
-        FetchResponseData response = broker.sendAndReceive(ApiKeys.FETCH, ApiKeys.FETCH.latestVersion(false), request);
+        FetchResponseData response = broker.sendAndReceive(ApiKeys.FETCH, ApiKeys.FETCH.latestVersion(false),
+                request);
         assertThat(response.responses()).hasSameSizeAs(request.topics());
         return response.responses().stream()
                 .filter(topic -> ShardHints.of(topic.partitions().getFirst()) != ShardHints.NONE).count();
@@ -77,7 +80,8 @@ class SeveralShardsTest {
 
     private static ApiMessage produce(Uuid id) {
         return TestRequests.produce(1, TestRequests.to("t", id,
-                TestRequests.part(0, MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[10])))));
+                TestRequests.part(0,
+                        MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[10])))));
     }
 
     private static FetchRequestData fetch(Uuid... ids) {

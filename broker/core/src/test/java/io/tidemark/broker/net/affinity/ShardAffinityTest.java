@@ -76,7 +76,8 @@ class ShardAffinityTest {
         utilization[0] = 0.2;
         utilization[1] = 0.1;
 
-        assertThat(Stream.generate(VotingConnection::new).limit(50).filter(each -> !each.use(1).moves.isEmpty()))
+        assertThat(
+                Stream.generate(VotingConnection::new).limit(50).filter(each -> !each.use(1).moves.isEmpty()))
                 .hasSize(2);
     }
 

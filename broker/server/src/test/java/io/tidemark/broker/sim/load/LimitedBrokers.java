@@ -61,7 +61,8 @@ final class LimitedBrokers implements Workload {
             reserved.getFirst().release();
             handle.run();
         };
-        reserved.add(Objects.requireNonNull(memories.get(leader.broker().id)).reserve(leader.first(), leader.first(),
+        reserved.add(Objects.requireNonNull(memories.get(leader.broker().id)).reserve(leader.first(),
+                leader.first(),
                 WriterConnection.USER, FETCH_FRAME_BYTES, false, read));
         if (!reserved.getFirst().hasWaited())
             read.run();

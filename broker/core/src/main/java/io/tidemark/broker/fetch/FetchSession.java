@@ -165,9 +165,9 @@ public final class FetchSession {
         ShardPart largest = Collections.max(parts.values(), Comparator.comparingInt(part -> part.size));
         if (largest.size == resolved.size())
             return null;
-        return key -> resolved.get(key) instanceof ResolvedPartition found && !found.part.equals(largest)
-                ? replicas.indexOf(found.id.topicPartition())
-                : ShardHints.NONE;
+        return key -> resolved.get(key) instanceof ResolvedPartition(TopicIdPartition id, ShardPart part)
+                && !part.equals(largest) ? replicas.indexOf(id.topicPartition())
+                        : ShardHints.NONE;
     }
 
     // ---- fetches

@@ -20,3 +20,5 @@
  */
 @NullMarked
 package io.tidemark.broker.fetch;
+
+import org.jspecify.annotations.NullMarked;

@@ -34,3 +34,5 @@
  */
 @NullMarked
 package io.tidemark.broker.follow;
+
+import org.jspecify.annotations.NullMarked;

@@ -20,7 +20,7 @@ public abstract class LoadSecurity {
 
     private LoadSecurity() {}
 
-    /** @param protocol a result of {@link ClientProtocol#tls} */
+    /** Uses the settings that {@link ClientProtocol#tls} has returned. */
     public static LoadSecurity mutualTls(ClientProtocol protocol) throws IOException {
         return new MutualTls(protocol.clientSettings());
     }

@@ -16,6 +16,9 @@ public final class ShardHints {
 
     public static final int NONE = -1;
 
+    /** The most hints in a response, well below the unknown fields that a follower accepts. Others follow with records. */
+    static final int MAX_HINTS = 10_000;
+
     /** The number of the tagged field, far from those that Kafka may use. */
     private static final int TAG = 10_100;
 
@@ -24,12 +27,16 @@ public final class ShardHints {
     /** Adds the hints to a response, if it is for a follower. */
     public static void addTo(FetchResponseData response, FetchRequestData request, FetchSession session) {
         ToIntFunction<FetchKey> outliers = request.replicaState().replicaId() < 0 ? null : session.outliers();
-        if (outliers == null)
-            return;
+        if (outliers != null)
+            addTo(response, outliers);
+    }
+
+    static void addTo(FetchResponseData response, ToIntFunction<FetchKey> outliers) {
+        int hints = 0;
         for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
             for (FetchResponseData.PartitionData each : topic.partitions()) {
                 int shard = outliers.applyAsInt(new FetchKey(topic.topicId(), "", each.partitionIndex()));
-                if (shard != NONE && each.errorCode() == Errors.NONE.code())
+                if (shard != NONE && each.errorCode() == Errors.NONE.code() && ++hints <= MAX_HINTS)
                     set(each, shard);
             }
         }

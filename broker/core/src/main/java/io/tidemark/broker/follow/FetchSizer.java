@@ -12,8 +12,11 @@ final class FetchSizer {
     /** The smallest growing fetch. Reading and writing it takes a shard about a millisecond. */
     static final int MIN_BYTES = 1 << 20;
 
-    /** A pipelined fetch that takes more round trips than this shows that the link is full, or that it is too large. */
-    private static final double ROUND_TRIPS_PER_PIECE = 1.5;
+    /**
+     * A pipelined fetch that takes more round trips than this shows that the link is full, or that it is too large. The
+     * time includes the work of both brokers, so with less the pieces would shrink whenever those are busy.
+     */
+    private static final int ROUND_TRIPS_PER_PIECE = 3;
 
     /** Pieces change by this part of their size, which is small since several are in flight before it has an effect. */
     private static final int PIECE_STEP_ONE_IN = 8;

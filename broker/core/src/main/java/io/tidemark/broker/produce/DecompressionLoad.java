@@ -19,6 +19,8 @@ public final class DecompressionLoad {
     private final Clock clock;
     private long windowStartNanos;
     private long usedNanos;
+    private long readBytes;
+    private double nanosPerByte;
     private boolean isHigh;
 
     public DecompressionLoad(Clock clock) {
@@ -34,14 +36,22 @@ public final class DecompressionLoad {
     }
 
     /** Counts the time that a costly batch took on any thread. */
-    public void add(long nanos) {
+    public void add(int bytes, long nanos) {
+        readBytes += bytes;
         usedNanos += nanos;
         long elapsedNanos = clock.monotonicNanos() - windowStartNanos;
         if (elapsedNanos < WINDOW_NANOS)
             return;
         isHigh = usedNanos >= elapsedNanos / 2;
         windowStartNanos += elapsedNanos;
+        nanosPerByte = usedNanos / (double) readBytes;
         usedNanos = 0;
+        readBytes = 0;
+    }
+
+    /** Estimates the time for a batch from recent ones. Its size alone says little, since it may unpack to any size. */
+    public long estimateNanos(int bytes) {
+        return (long) (bytes * nanosPerByte);
     }
 
     public boolean isHigh() {

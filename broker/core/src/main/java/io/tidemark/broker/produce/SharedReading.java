@@ -12,8 +12,8 @@ import java.util.function.Supplier;
  * wakes no thread. Owned by the shard.
  */
 public final class SharedReading {
-    /** Three batches of Kafka's default size. With less, the wake-ups and smaller writes cost what zstd does. */
-    static final int BUNDLE_BYTES = 40 << 10;
+    /** About three zstd batches of Kafka's default size. With less, the wake-ups and smaller writes cost as much. */
+    static final int BUNDLE_NANOS = 300_000;
 
     private final Shard shard;
     private final SpareThreads threads;
@@ -24,12 +24,12 @@ public final class SharedReading {
         this.threads = threads;
     }
 
-    /** Has a batch of this size read on some thread. The results of a bundle are complete together. */
-    public <T> CompletableFuture<T> add(int bytes, Supplier<T> reading) {
+    /** Has a batch read on some thread. The results of a bundle are complete together. */
+    public <T> CompletableFuture<T> add(long estimatedNanos, Supplier<T> reading) {
         if (open.readings.isEmpty())
             shard.execute(() -> takeOpen().run());
-        CompletableFuture<T> result = open.add(bytes, reading);
-        if (open.bytes >= BUNDLE_BYTES)
+        CompletableFuture<T> result = open.add(estimatedNanos, reading);
+        if (open.nanos >= BUNDLE_NANOS)
             handOver(takeOpen());
         return result;
     }
@@ -49,12 +49,12 @@ public final class SharedReading {
     private static final class Bundle implements Runnable {
         private final List<Runnable> readings = new ArrayList<>();
         private final CompletableFuture<Bundle> done = new CompletableFuture<>();
-        private long bytes;
+        private long nanos;
 
-        <T> CompletableFuture<T> add(int batchBytes, Supplier<T> reading) {
+        <T> CompletableFuture<T> add(long batchNanos, Supplier<T> reading) {
             CompletableFuture<T> result = new CompletableFuture<>();
             readings.add(() -> result.complete(reading.get()));
-            bytes += batchBytes;
+            nanos += batchNanos;
             return done.thenCompose(_ -> result);
         }
 

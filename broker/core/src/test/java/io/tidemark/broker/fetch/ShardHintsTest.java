@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class ShardHintsTest {
     @Test
     void aResponseHasALimitedNumberOfHints() {
-        List<PartitionData> partitions = Stream.generate(PartitionData::new).limit(ShardHints.MAX_HINTS + 1).toList();
+        List<PartitionData> partitions = Stream.generate(PartitionData::new).limit(ShardHints.MAX_HINTS + 1)
+                .toList();
         FetchableTopicResponse topic = new FetchableTopicResponse().setPartitions(partitions);
 
         ShardHints.addTo(new FetchResponseData().setResponses(List.of(topic)), _ -> 7);

@@ -18,7 +18,7 @@ class DecompressionLoadTest {
 
     private boolean isHighAfter(int elapsedPct, int usedPct) {
         clock.advanceNanos(elapsedPct * PERCENT_NANOS);
-        load.add(usedPct * PERCENT_NANOS);
+        load.add(1_000, usedPct * PERCENT_NANOS);
         return load.isHigh();
     }
 
@@ -28,6 +28,14 @@ class DecompressionLoadTest {
         assertThat(isHighAfter(100, 50)).isTrue();
         assertThat(isHighAfter(100, 300)).isTrue();
         assertThat(isHighAfter(100, 49)).isFalse();
+    }
+
+    @Test
+    void smallBatchFillsABundleIfSuchBatchesHaveTakenLong() {
+        assertThat(isHighAfter(100, 50)).isTrue();
+
+        assertThat(load.estimateNanos(2_000)).isEqualTo(100 * PERCENT_NANOS)
+                .isGreaterThan(SharedReading.BUNDLE_NANOS);
     }
 
     @Test

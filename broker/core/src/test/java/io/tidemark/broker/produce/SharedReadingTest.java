@@ -14,7 +14,7 @@ class SharedReadingTest {
 
     private List<CompletableFuture<Integer>> addThreeHalfBundles(SpareThreads threads) {
         SharedReading reading = new SharedReading(scheduler.shard("shard"), threads);
-        return IntStream.range(0, 3).mapToObj(i -> reading.add(SharedReading.BUNDLE_BYTES / 2, () -> i))
+        return IntStream.range(0, 3).mapToObj(i -> reading.add(SharedReading.BUNDLE_NANOS / 2, () -> i))
                 .toList();
     }
 

@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicIdPartition;
 final class ParallelChecks {
     private static final CompletableFuture<?> NOTHING_TO_READ = CompletableFuture.allOf();
 
-    private record TimedChecks(RecordChecks checks, long nanos) {}
+    private record TimedChecks(RecordChecks checks, int bytes, long nanos) {}
 
     private final SharedReading reading;
     private final Clock clock;
@@ -59,7 +59,8 @@ final class ParallelChecks {
 
     private void handOver(LogConfig config, PartitionAppend append, Runnable next) {
         ByteBuffer batch = append.openBatch();
-        CompletableFuture<TimedChecks> result = reading.add(batch.remaining(), () -> read(batch, config));
+        CompletableFuture<TimedChecks> result = reading.add(load.estimateNanos(batch.remaining()),
+                () -> read(batch, config));
         waiting.add(append.openTarget(), result, () -> {
             append.setEarlyChecks(count(result.resultNow()));
             next.run();
@@ -80,11 +81,11 @@ final class ParallelChecks {
     private TimedChecks read(ByteBuffer batch, LogConfig config) {
         long startNanos = clock.monotonicNanos();
         RecordChecks checks = RecordChecks.read(batch, config, clock.wallMs(), null);
-        return new TimedChecks(checks, clock.monotonicNanos() - startNanos);
+        return new TimedChecks(checks, batch.remaining(), clock.monotonicNanos() - startNanos);
     }
 
     private RecordChecks count(TimedChecks timed) {
-        load.add(timed.nanos());
+        load.add(timed.bytes(), timed.nanos());
         return timed.checks();
     }
 }

@@ -97,7 +97,7 @@ class ParallelChecksTest {
     }
 
     private void send(int partition, Compression codec, long timestampMs) throws IOException {
-        byte[] value = new byte[50_000];
+        byte[] value = new byte[20_000];
         new Random(1).nextBytes(value);
         MemoryRecords records = MemoryRecords.withRecords(codec, new SimpleRecord(timestampMs, value));
         client.send(broker.frame(ApiKeys.PRODUCE, BY_NAME_VERSION,

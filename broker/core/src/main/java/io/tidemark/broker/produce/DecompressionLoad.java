@@ -6,12 +6,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.record.internal.CompressionType;
 
 /**
- * Tells whether reading compressed batches limits a shard: whether that has lately taken half of a thread's time. What
+ * Tells whether reading compressed batches limits a shard: whether that has lately taken a quarter of a thread's time. What
  * other threads do for the shard counts too, or their help would end as soon as it works. Owned by the shard.
  */
 public final class DecompressionLoad {
-    /** Long enough that one large batch, or a pause of the collector, does not fill half of it. */
-    static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** Long enough that one large batch, or a pause of the collector, does not fill a quarter of it. */
+    static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
     /** Reading a smaller batch is a minor part of what its request costs. */
     static final int MIN_COSTLY_BYTES = 2 << 10;
@@ -42,7 +42,7 @@ public final class DecompressionLoad {
         long elapsedNanos = clock.monotonicNanos() - windowStartNanos;
         if (elapsedNanos < WINDOW_NANOS)
             return;
-        isHigh = usedNanos >= elapsedNanos / 2;
+        isHigh = usedNanos >= elapsedNanos / 4;
         windowStartNanos += elapsedNanos;
         nanosPerByte = usedNanos / (double) readBytes;
         usedNanos = 0;

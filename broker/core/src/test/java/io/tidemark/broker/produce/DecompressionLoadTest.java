@@ -23,11 +23,11 @@ class DecompressionLoadTest {
     }
 
     @Test
-    void loadIsHighWhileBatchesTakeHalfOfAThread() {
-        assertThat(isHighAfter(100, 49)).isFalse();
-        assertThat(isHighAfter(100, 50)).isTrue();
+    void loadIsHighWhileBatchesTakeAQuarterOfAThread() {
+        assertThat(isHighAfter(100, 24)).isFalse();
+        assertThat(isHighAfter(100, 25)).isTrue();
         assertThat(isHighAfter(100, 300)).isTrue();
-        assertThat(isHighAfter(100, 49)).isFalse();
+        assertThat(isHighAfter(100, 24)).isFalse();
     }
 
     @Test

@@ -24,6 +24,9 @@ final class FetchPipeline {
     /** Fetches that are closer together would cost more processor time than the wait that they save is worth. */
     private static final long MIN_GAP_NANOS = 4_000_000;
 
+    /** A response of this size shows a backlog, which large plain fetches copy with less delay for other topics. */
+    static final int BACKLOG_BYTES = FetchSizer.MIN_BYTES / 2;
+
     private static final long PAUSE_MS = 5_000;
     private static final long NANOS_PER_MS = 1_000_000;
 
@@ -53,7 +56,7 @@ final class FetchPipeline {
         isEnabled = true;
     }
 
-    /** Returns to plain fetches for a while, because a partition cannot take one piece after the other. */
+    /** Returns to plain fetches for a while. */
     void pause() {
         pausedUntilMs = clock.monotonicMs() + PAUSE_MS;
     }
@@ -123,6 +126,8 @@ final class FetchPipeline {
 
     /** Adapts the number of fetches to the response that was {@link #answered} last. */
     void received(SentFetch fetch, int recordBytes) {
+        if (recordBytes >= BACKLOG_BYTES)
+            pause();
         hadRecords = recordBytes > 0;
         boolean isCongested = isCongested();
         isShrinking = isCongested && !isShrinking;

@@ -5,21 +5,12 @@ import io.tidemark.common.port.Clock;
 /**
  * Chooses the sizes of one fetcher's requests. The link is idle for one round trip between two plain fetches, so such a
  * fetch grows until it takes several round trips, its write included. It grows no further, since the shard writes it in
- * one piece, and the leader learns nothing of the follower meanwhile. Pipelined fetches grow only until they fill the
- * link. Owned by the shard.
+ * one piece, and the leader learns nothing of the follower meanwhile. Pipelined fetches do not grow.
+ * Owned by the shard.
  */
 final class FetchSizer {
     /** The smallest growing fetch. Reading and writing it takes a shard about a millisecond. */
     static final int MIN_BYTES = 1 << 20;
-
-    /**
-     * A pipelined fetch that takes more round trips than this shows that the link is full, or that it is too large. The
-     * time includes the work of both brokers, so with less the pieces would shrink whenever those are busy.
-     */
-    private static final int ROUND_TRIPS_PER_PIECE = 3;
-
-    /** Pieces change by this part of their size, which is small since several are in flight before it has an effect. */
-    private static final int PIECE_STEP_ONE_IN = 8;
 
     private static final int ROUND_TRIPS_PER_FETCH = 4;
     private static final long MIN_FETCH_NANOS = 4_000_000;
@@ -75,20 +66,11 @@ final class FetchSizer {
     }
 
     /** As {@link #next}, for one of up to {@code depth} fetches in flight. */
-    FetchSettings nextPipelined(long memoryBytes, int depth) {
+    FetchSettings nextPipelined(int depth) {
         receivedBytes = 0;
         sentNanos = clock.monotonicNanos();
         return lane == FetchLane.LIGHT ? settings.splitOver(depth)
-                : settings.grownTo(setSize(Math.min(size, memoryBytes / depth)));
-    }
-
-    /** Adapts the size to the time that a pipelined fetch has taken. */
-    void resizePieces(int bytes, long startNanos) {
-        if (bytes < size / FULL_ONE_IN)
-            return;
-        long tookNanos = clock.monotonicNanos() - startNanos;
-        long step = size / PIECE_STEP_ONE_IN;
-        setSize(tookNanos < ROUND_TRIPS_PER_PIECE * roundTrip.shortestNanos() ? size + step : size - step);
+                : settings.grownTo(setSize(MIN_BYTES));
     }
 
     private int resize(long memoryBytes) {

@@ -179,7 +179,7 @@ final class LeaderFetcher {
             open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> answered.run());
         }
         FetchRequestData request = request(
-                depth == 1 ? sizer.next(memoryBytes) : sizer.nextPipelined(memoryBytes, depth));
+                depth == 1 ? sizer.next(memoryBytes) : sizer.nextPipelined(depth));
         if (session.isEmpty()) {
             session.end();
             return;
@@ -243,8 +243,6 @@ final class LeaderFetcher {
         session.answered(response.sessionId());
         int bytes = partitions.answered(fetch, response);
         sizer.received(bytes);
-        if (fetch.isPipelined())
-            sizer.resizePieces(bytes, fetch.sentNanos());
         pipeline.received(fetch, bytes);
         sendSoon();
     }

@@ -9,7 +9,7 @@ import java.util.Deque;
 import org.junit.jupiter.api.Test;
 
 class FetchPipelineTest {
-    private static final int MIB = 1 << 20;
+    private static final int PIECE_BYTES = FetchPipeline.BACKLOG_BYTES - 1;
 
     private final SimulatedClock clock = new SimulatedClock();
     private final RoundTripTime roundTrip = new RoundTripTime(clock);
@@ -19,17 +19,24 @@ class FetchPipelineTest {
     @Test
     void fetchesInFlightGrowToTheirBoundAndEndWithTheRecords() {
         connect(200);
-        assertThat(run(200, 0, MIB)).isEqualTo(ShardFetchSession.MAX_IN_FLIGHT);
+        assertThat(run(200, 0, PIECE_BYTES)).isEqualTo(ShardFetchSession.MAX_IN_FLIGHT);
         run(200, 0, 0);
         assertThat(pipeline.size()).isOne();
     }
 
     @Test
+    void backlogIsCopiedWithPlainFetchesUntilItEnds() {
+        connect(30);
+        assertThat(run(30, 1, FetchPipeline.BACKLOG_BYTES)).isOne();
+        assertThat(run(30, 1, PIECE_BYTES)).isEqualTo(ShardFetchSession.MAX_IN_FLIGHT);
+    }
+
+    @Test
     void slowLinkHasOneFetchInFlight() {
         connect(30);
-        assertThat(run(30, 1, MIB)).isGreaterThan(4);
-        run(30, 250, MIB);
-        assertThat(run(30, 250, MIB)).isOne();
+        assertThat(run(30, 1, PIECE_BYTES)).isGreaterThan(4);
+        run(30, 250, PIECE_BYTES);
+        assertThat(run(30, 250, PIECE_BYTES)).isOne();
     }
 
     @Test

@@ -90,21 +90,6 @@ public abstract class OverloadScenario implements LongConsumer {
         }
     }
 
-    /** One partition fills a link that holds several responses at once. */
-    public static final class LongLink extends OverloadScenario {
-        @Override
-        OverloadSeed adapt(OverloadSeed any) {
-            return new OverloadSeed(any.seed(), new Links(32L * MIB, 70, 70),
-                    new OverloadSeed.Writers(3, List.of(1), any.writers().batchBytes(), 64L * MIB), 1, 1,
-                    any.shards(), any.memoryBytes());
-        }
-
-        @Override
-        void run(OverloadWorld world) {
-            world.requireRate(world.seed.links().bytesPerSecond() * 9 / 10, 3_000);
-        }
-    }
-
     /** A follower becomes eight times as slow as the other. It leaves the ISR, and the writers speed up again. */
     public static final class SlowFollower extends OverloadScenario {
         @Override

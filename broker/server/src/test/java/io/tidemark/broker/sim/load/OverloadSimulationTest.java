@@ -30,11 +30,6 @@ class OverloadSimulationTest {
     }
 
     @Test
-    void longLinkIsNotIdleBetweenResponses() {
-        Seeds.forEach("overload", 1, 20, new OverloadScenario.LongLink()::accept);
-    }
-
-    @Test
     void slowFollowerLeavesAndTheWritersSpeedUpAgain() {
         Seeds.forEach("overload", 2, 100, new OverloadScenario.SlowFollower()::accept);
     }

@@ -2,6 +2,7 @@ package io.tidemark.broker.net;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.affinity.MovePolicy;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
@@ -24,7 +25,7 @@ public final class SimulatedClient {
                 new RequestMemory(1, 1, List.of(new SimulatedScheduler(1).process("broker").shard("shard"))),
                 new ClientMemoryLimit(1, 1), null, null, null, null, null,
                 plaintext());
-        return new ClientConnection(new EmbeddedChannel(), null, null, context, null);
+        return new ClientConnection(new EmbeddedChannel(), null, new MovePolicy(_ -> 0), context, null);
     }
 
     @SuppressWarnings("NullAway")

@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -115,9 +116,11 @@ final class ObstructedBroker implements AutoCloseable {
                 (_, _, _) -> {}, network, () -> false, new BrokerService() {});
         router = services.router();
         network.accept(router, router, router::unservedApiVersions);
-        // A file in the place of the first log makes the directory fail.
-        if (obstacle == RequestObstacle.OFFLINE)
-            Files.createFile(root.resolve("data").resolve(NAME + "-0"));
+        // A file in the place of a log makes the directory fail. Any of them may be created first.
+        if (obstacle == RequestObstacle.OFFLINE) {
+            for (String topic : Stream.concat(Stream.of(NAME), COORDINATOR_TOPICS.stream()).toList())
+                Files.createFile(root.resolve("data").resolve(topic + "-0"));
+        }
         start();
         isIoFull = obstacle == RequestObstacle.IO_FULL;
     }

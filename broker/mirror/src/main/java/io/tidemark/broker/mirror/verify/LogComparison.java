@@ -66,7 +66,9 @@ public final class LogComparison {
         LogEnds here = awaitCopy(there.highWatermark());
         end = there.lastStableOffset();
         start = commonStart();
-        Optional<String> difference = here.lastStableOffset() < end
+        // An open transaction whose first records are deleted holds the last stable offset at the log start.
+        boolean isOpenAtStart = end == there.logStartOffset() && end < there.highWatermark();
+        Optional<String> difference = here.lastStableOffset() < end && !isOpenAtStart
                 ? Optional.of("The transaction at offset " + here.lastStableOffset()
                         + " has ended at the source, but is open here.")
                 : comparePasses();

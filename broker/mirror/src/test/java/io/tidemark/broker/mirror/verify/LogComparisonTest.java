@@ -60,6 +60,16 @@ class LogComparisonTest {
     }
 
     @Test
+    void anOpenTransactionWhoseFirstRecordTheSourceHasDeletedIsNoDifference() throws IOException {
+        source.put(7, "first", "v");
+        source.put(7, "second", "v");
+        copy.follow(source);
+        source.records.remove(source.start++);
+
+        assertThat(compare(Cleanup.COMPACT_AND_DELETE).getResult()).isEqualTo(Result.EQUAL);
+    }
+
+    @Test
     void aTombstoneOnOneSideIsADifferenceOnlyIfTheOtherHasAValue() throws IOException {
         source.put("k", "v");
         source.put("k", null);

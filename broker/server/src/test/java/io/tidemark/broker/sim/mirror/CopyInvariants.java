@@ -220,7 +220,9 @@ final class CopyInvariants {
         if (copiedGapEnd > Math.max(log.logStartOffset(), progress.getGaps().getEndOffset()))
             throw failure("does not report its gap before offset " + copiedGapEnd + ": " + progress);
         long to = source.lastStableOffset();
-        boolean isEqual = log.lastStableOffset() >= to
+        // The source does not show where an open transaction begins whose first records are deleted.
+        boolean isOpenAtStart = to == source.logStartOffset() && to < source.highWatermark();
+        boolean isEqual = (isOpenAtStart || log.lastStableOffset() >= to)
                 && CommittedView.table(log, from, to).equals(CommittedView.table(source, from, to));
         boolean mayDiffer = world.seed.losesKeys()
                 || (world.seed.isCompacted() && world.nowMs() > MirrorSeed.DELETE_RETENTION_MS);

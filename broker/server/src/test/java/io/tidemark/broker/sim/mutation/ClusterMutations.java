@@ -36,7 +36,7 @@ public final class ClusterMutations {
             new Mutation("the high watermark goes one too far", SeedRunner.class, 0,
                     ISR + "HighWatermark", "local.log().advanceHighWatermark(replicated);",
                     "local.log().advanceHighWatermark(Math.min(replicated + 1, local.log().logEndOffset()));"),
-            new Mutation("a follower truncates by its high watermark and not by epochs", SeedRunner.class, 20,
+            new Mutation("a follower truncates by its high watermark and not by epochs", SeedRunner.class, 25,
                     PARTITION + "EpochTruncation",
                     "EpochEndOffset own = log.endOffsetForEpoch(leader.leaderEpoch());",
                     "if (log.highWatermark() < log.logEndOffset()) return log.highWatermark();"
@@ -45,7 +45,7 @@ public final class ClusterMutations {
                     PARTITION + "LeaderAppends", "if (produce.request().acks() != ProduceRequest.ALL)",
                     "if (true)"),
             new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class,
-                    364, "io.tidemark.controller.decision.partition.IsrProposals",
+                    390, "io.tidemark.controller.decision.partition.IsrProposals",
                     "return proposal.partitionEpoch() < was.partitionEpoch()", "return false"),
             new Mutation("a fenced leader goes on to serve writes", SeedRunner.class, 41,
                     PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",
@@ -62,7 +62,7 @@ public final class ClusterMutations {
                     SeedRunner.class, 14, PARTITION + "RefusedFirstBatches",
                     "if (RecordBatch.baseSequence(records) <= 0)", "if (local.log().logEndOffset() > 0)"),
             new Mutation("a retry is acknowledged before the first attempt is replicated", SeedRunner.class,
-                    24, PARTITION + "LeaderAppends",
+                    44, PARTITION + "LeaderAppends",
                     "case Duplicate(long first, long last, long timeMs) -> atEndOfTurn(request, first, last, timeMs);",
                     "case Duplicate(long first, long last, long timeMs) -> request.refuse(new ProduceResult("
                             + "Errors.NONE, null, first, last, timeMs, local.log().logStartOffset()));"),
@@ -73,7 +73,7 @@ public final class ClusterMutations {
                     SeedRunner.class, 20, ISR + "HighWatermark",
                     "committedIsr.size() < minInsync ||", ""),
             new Mutation("a follower does not report that its later log start offset is durable",
-                    SeedRunner.class, 48, REPLICA + "LogTrimming", "        onDurable.run();\n", ""),
+                    SeedRunner.class, 49, REPLICA + "LogTrimming", "        onDurable.run();\n", ""),
             new Mutation("pipelined records count as replicated when they are sent", SeedRunner.class, 0,
                     PARTITION + "Leader", "isr.fetched(reader, fetch.fetchOffset())",
                     "isr.fetched(reader, Math.max(fetch.fetchOffset(), fetch.sendOffset()))"),
@@ -115,21 +115,21 @@ public final class ClusterMutations {
 
     private static final List<Mutation> OF_TRANSACTIONS = List.of(
             new Mutation("a late end of a transaction ends the next one (KAFKA-17754)",
-                    SeedRunner.OfTransactions.class, 18, PRODUCER + "ProducerStates",
+                    SeedRunner.OfTransactions.class, 19, PRODUCER + "ProducerStates",
                     "boolean mustBeLater = transactionVersion", "boolean mustBeLater = -transactionVersion"),
             new Mutation("EndTxn is answered before the decision is committed",
-                    SeedRunner.OfTransactions.class, 38, TRANSACTIONS + "TransactionCompletion",
+                    SeedRunner.OfTransactions.class, 39, TRANSACTIONS + "TransactionCompletion",
                     "step.append(List.of(new TransactionRecord(id, prepared)), (error, next) -> {",
                     "then.accept(Errors.NONE);"
                             + "step.append(List.of(new TransactionRecord(id, prepared)), (error, next) -> {"),
             new Mutation("a new coordinator does not complete the transactions that were ending",
-                    SeedRunner.OfTransactions.class, 0, TRANSACTIONS + "TransactionCompletion",
+                    SeedRunner.OfTransactions.class, 1, TRANSACTIONS + "TransactionCompletion",
                     "step.newest().open().keySet().forEach(id -> sendMarkers(id, step));", ""),
             new Mutation("a write is verified by a response from before the end of its transaction",
-                    SeedRunner.OfTransactions.class, 376,
+                    SeedRunner.OfTransactions.class, 396,
                     "io.tidemark.broker.transaction.partition.ShardTransactionVerifier",
                     "if (pending.isOvertaken || pending.leaderEpoch", "if (pending.leaderEpoch"),
-            new Mutation("a late EndTxn ends the next transaction", SeedRunner.OfTransactions.class, 7,
+            new Mutation("a late EndTxn ends the next transaction", SeedRunner.OfTransactions.class, 8,
                     TRANSACTIONS + "EndTxnRequests",
                     "if (request.producerEpoch() != (isNext ? 0 : now.epoch()))", "if (false)"));
 
@@ -141,17 +141,17 @@ public final class ClusterMutations {
                     GroupSeedRunner.class, 124, GROUP + "classic.SyncGroups",
                     "if (group.generation() == generation\n                            && ", "if ("),
             new Mutation("OffsetFetch returns an offset that is not replicated", SeedRunner.OfOffsets.class,
-                    137,
+                    153,
                     GROUP + "offset.OffsetFetches", "GroupsState committed = step.committed();",
                     "GroupsState committed = step.newest();"),
             new Mutation("a new coordinator reads its log only up to the high watermark",
-                    SeedRunner.OfOffsets.class, 106, COORDINATOR + "CoordinatorLoader",
+                    SeedRunner.OfOffsets.class, 114, COORDINATOR + "CoordinatorLoader",
                     "endOffset = partition.log().logEndOffset();",
                     "endOffset = partition.log().highWatermark();"));
 
     private static final List<Mutation> OF_SHARES = List.of(
             new Mutation("a request that its sender has given up is carried out",
-                    ShareStateWriters.Runner.class, 4, SHARE + "state.ShareCoordinators",
+                    ShareStateWriters.Runner.class, 6, SHARE + "state.ShareCoordinators",
                     " && rounds.isCurrent(order)", ""),
             new Mutation("an earlier leader of a share partition may write", ShareStateWriters.Runner.class,
                     0,
@@ -161,12 +161,12 @@ public final class ClusterMutations {
                     ShareStateWriters.Runner.class, 1, SHARE + "store.OrderedWrites",
                     "if (behind == null) {", "if (behind == null || true) {"),
             new Mutation("the records before a snapshot are deleted before it is committed",
-                    ShareStateWriters.Runner.class, 158, SHARE + "state.StateLogPruning",
+                    ShareStateWriters.Runner.class, 865, SHARE + "state.StateLogPruning",
                     "step.deleteRecords(step.committed()", "step.deleteRecords(step.newest()"));
 
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
-                    SeedRunner.OfRemoteStorage.class, 1933, TIER + "PartitionClaim",
+                    SeedRunner.OfRemoteStorage.class, 1, TIER + "PartitionClaim",
                     Map.of("writer.requireNotReplaced();", "if (leaderEpoch >= 0) return;",
                             "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf",
                             "requireListed(listing, ObjectNames.leader(leaderEpoch));", "")),

@@ -8,4 +8,12 @@ public final class MirrorSeedRunner implements LongConsumer {
     public void accept(long seed) {
         new MirrorWorld(seed).run();
     }
+
+    /** With a former leader of the copy that does not learn of the promotion. */
+    public static final class OfStaleLeader implements LongConsumer {
+        @Override
+        public void accept(long seed) {
+            new MirrorWorld(seed).runWithStaleLeader();
+        }
+    }
 }

@@ -8,6 +8,7 @@ import io.tidemark.sim.SimulatedShard;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -23,6 +24,7 @@ final class MirrorWorld {
     /** Enough for several connections that time out. */
     private static final int CONVERGE_MS = 100_000;
     private static final int MAX_FAULT_PAUSE_MS = 300;
+    private static final int STALE_MS = 10_000;
 
     final MirrorSeed seed;
     final SimulatedScheduler scheduler;
@@ -64,6 +66,18 @@ final class MirrorWorld {
         second.cluster.faults.assertNothingBroken();
         counts.put(Situation.CRASH, (long) first.cluster.crashes() + second.cluster.crashes());
         return counts;
+    }
+
+    /** Promotes a copy whose leader is cut off. It stays read-only, and some requests still reach it. */
+    void runWithStaleLeader() {
+        begin();
+        settle();
+        int leader = second.metadata(0).leader();
+        second.cluster.network.isolate(Set.of(second.cluster.broker(leader).host));
+        await("the leader is replaced", () -> second.metadata(0).leader() != leader);
+        await("the copy is promoted", mirror::promote);
+        runFor(STALE_MS);
+        finishWrites();
     }
 
     private void begin() {

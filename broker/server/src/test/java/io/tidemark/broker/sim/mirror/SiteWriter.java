@@ -147,6 +147,8 @@ final class SiteWriter {
     }
 
     private void acknowledged(LoggedBatch batch, long baseOffset) {
+        if (baseOffset < 0)
+            throw new AssertionError("cluster " + site.name + " has acknowledged a batch without writing it");
         for (LoggedBatch.Entry each : batch.entries()) {
             if (isAtCopy && each.value() != null)
                 site.cluster.partitions.get(partition).history()

@@ -11,6 +11,7 @@ import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.fetch.ShardFetchSession.PartitionResult;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -66,7 +68,7 @@ public final class FetchSession {
         }
     }
 
-    /** A partition gets another part when the broker gains its replica, and with that its shard. */
+    /** A partition gets another part when the broker gains its replica, or the replica changes its shard. */
     private record ResolvedPartition(TopicIdPartition id, ShardPart part) {}
 
     private final Shard shard;
@@ -177,13 +179,15 @@ public final class FetchSession {
         private final Consumer<List<SessionResult>> done;
         private final List<SessionResult> answers = new ArrayList<>();
         private final Set<ShardPart> waiting = new LinkedHashSet<>();
+        private final FetchParams fetchParams;
         private boolean isForced;
 
-        FetchRound(Consumer<List<SessionResult>> done) {
+        FetchRound(FetchParams fetchParams, Consumer<List<SessionResult>> done) {
+            this.fetchParams = fetchParams;
             this.done = done;
         }
 
-        void begin(FetchParams fetchParams) {
+        void begin() {
             List<ShardPart> asked = new ArrayList<>(parts.size());
             for (ShardPart part : parts.values()) {
                 if (part.size > 0)
@@ -199,12 +203,12 @@ public final class FetchSession {
                 send(part, isForced ? each.withoutWait() : each);
         }
 
-        private void send(ShardPart part, FetchParams fetchParams) {
+        private void send(ShardPart part, FetchParams limits) {
             List<Runnable> changes = part.changes;
             part.changes = new ArrayList<>();
             onShardOf(part, () -> {
                 changes.forEach(Runnable::run);
-                part.shardFetchSession.fetch(fetchParams, found -> onOwnShard(() -> answered(part, found)));
+                part.shardFetchSession.fetch(limits, found -> onOwnShard(() -> answered(part, found)));
             });
         }
 
@@ -215,14 +219,14 @@ public final class FetchSession {
             }
             waiting.remove(part);
             for (PartitionResult each : found)
-                add(each);
+                add(part, each);
             if (waiting.isEmpty())
                 finish();
             else
                 forceComplete();
         }
 
-        private void add(PartitionResult partitionResult) {
+        private void add(ShardPart part, PartitionResult partitionResult) {
             FetchKey key = keys.get(partitionResult.partition());
             if (key == null) {
                 partitionResult.data().release();
@@ -235,8 +239,26 @@ public final class FetchSession {
                     answers.add(SessionResult.failed(key, error));
                     return;
                 }
+                if (forward(part, partitionResult.partition(), Objects.requireNonNull(wanted.get(key))))
+                    return;
             }
             answers.add(new SessionResult(key, partitionResult.data(), true, partitionResult.offset()));
+        }
+
+        /** Reads a partition once more if it has gone to another shard, since an error would make a consumer back off. */
+        private boolean forward(ShardPart asked, TopicIdPartition partition, PartitionFetch fetch) {
+            ShardReplicas successor = replicas.migrations().successorOf(asked.on, partition);
+            if (successor == null || !(fetch.reader() instanceof FetchReader.Consumer))
+                return false;
+            ShardPart once = new ShardPart(successor);
+            FetchParams limits = fetchParams.splitOver(parts.size()).withoutWait();
+            waiting.add(once);
+            successor.shard().execute(() -> {
+                once.shardFetchSession.put(partition, fetch);
+                once.shardFetchSession.fetch(limits, found -> onOwnShard(() -> answered(once, found)));
+                once.shardFetchSession.close();
+            });
+            return true;
         }
 
         void forceComplete() {
@@ -272,10 +294,10 @@ public final class FetchSession {
             throw new IllegalStateException("concurrent fetches in one session");
         memory.set(bytes);
         List<SessionResult> failed = resolveAgain();
-        FetchRound begun = new FetchRound(done);
+        FetchRound begun = new FetchRound(failed.isEmpty() ? fetchParams : fetchParams.withoutWait(), done);
         begun.answers.addAll(failed);
         current = begun;
-        begun.begin(failed.isEmpty() ? fetchParams : fetchParams.withoutWait());
+        begun.begin();
     }
 
     private List<SessionResult> resolveAgain() {

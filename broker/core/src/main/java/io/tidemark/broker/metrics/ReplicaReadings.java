@@ -1,6 +1,7 @@
 package io.tidemark.broker.metrics;
 
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metrics.ShardSlices;
@@ -14,24 +15,32 @@ import org.jspecify.annotations.Nullable;
  * waits for the memory of a partition that nobody uses. Owned by the thread of the metrics.
  */
 public final class ReplicaReadings {
-    private final List<ShardReplicas> shards;
+    private final ReplicaHost host;
     private final MetadataCache images;
     private @Nullable List<ReplicaReading> latest;
 
-    public ReplicaReadings(List<ShardReplicas> shards, MetadataCache images) {
-        this.shards = shards;
+    public ReplicaReadings(ReplicaHost host, MetadataCache images) {
+        this.host = host;
         this.images = images;
     }
 
     /** Reads all replicas, for this source and the next one. */
     List<ReplicaReading> read() throws InterruptedException {
+        long migrations = host.migrations().count();
+        List<ReplicaReading> all = readShards();
+        // A replica that has changed its shard meanwhile may be missing, or there twice.
+        latest = host.migrations().count() == migrations ? all : readShards();
+        return latest;
+    }
+
+    private List<ReplicaReading> readShards() throws InterruptedException {
         List<ReplicaReading> all = new ArrayList<>();
         TopicsImage topics = images.get().topics();
-        for (ShardReplicas shard : shards)
-            all.addAll(ShardSlices.read(shard.shard(), shard::partitions,
-                    (Partition each, List<ReplicaReading> rows) -> rows
-                            .add(ReplicaReading.of(each, topics))));
-        latest = all;
+        for (ShardReplicas shard : host.shards())
+            all.addAll(ShardSlices.read(shard.shard(), shard::partitions, (Partition each, List<ReplicaReading> rows) -> {
+                if (!each.departure().hasDeparted())
+                    rows.add(ReplicaReading.of(each, topics));
+            }));
         return all;
     }
 

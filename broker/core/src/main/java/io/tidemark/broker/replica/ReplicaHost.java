@@ -97,6 +97,7 @@ public final class ReplicaHost {
     private final BackgroundCopyThrottle scrubs;
     private final List<ShardReplicas> shards = new ArrayList<>();
     private final PlacementUpdates placements;
+    private final ReplicaMigrations migrations;
     private final PreferredDirectories preferred;
     private final ReplicationThrottles throttles;
     private final SlowBrokers slowBrokers;
@@ -131,6 +132,7 @@ public final class ReplicaHost {
         for (int i = 0; i < dependencies.shards().size(); i++)
             shards.add(onShard(i));
         placements = new PlacementUpdates(brokerId, dependencies.placement(), shards);
+        migrations = new ReplicaMigrations(dependencies.placement(), shards, dependencies.clock());
     }
 
     /** Returns the limits of all compactions, or null if compaction is disabled. */
@@ -204,7 +206,7 @@ public final class ReplicaHost {
         return Math.max(quickLagMs, sessionMs + ControllerContact.TAKE_OVER_MS - quickLagMs);
     }
 
-    /** Returns the replicas of the shard that owns a partition. That changes when the broker gains or loses it. */
+    /** Returns the replicas of the shard that owns a partition. That may change at any time. */
     public ShardReplicas of(TopicPartition partition) {
         return shards.get(indexOf(partition));
     }
@@ -212,6 +214,10 @@ public final class ReplicaHost {
     /** As {@link #of}, but returns the index in {@link #shards}. */
     public int indexOf(TopicPartition partition) {
         return dependencies.placement().shardOf(partition);
+    }
+
+    public ReplicaMigrations migrations() {
+        return migrations;
     }
 
     /** The replicas of each shard. */
@@ -239,6 +245,7 @@ public final class ReplicaHost {
      */
     public void onRegistered(long brokerEpoch) {
         inBackground(() -> dependencies.store().recordBrokerEpoch(brokerEpoch));
+        migrations.settle();
         ownEpoch = brokerEpoch;
         isAssigned = false;
         applyImage();
@@ -246,6 +253,7 @@ public final class ReplicaHost {
 
     /** Applies a metadata delta. */
     public void onDelta(ClusterDelta delta) {
+        migrations.settle();
         placements.onDelta(delta);
         dependencies.cache().set(delta.after());
         if (isAssigned && isImageCurrent())

@@ -7,6 +7,7 @@ import io.tidemark.replication.directory.LogRemoval;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.partition.DetachedReplica;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
@@ -315,8 +316,10 @@ public final class ShardReplicas {
         TopicIdPartition partition = newest.partition();
         slots.put(partition.topicPartition(), new Slot.Open(open, newest));
         LeadershipListener leadershipListener = watches.get(partition.topic());
-        if (leadershipListener != null)
+        if (leadershipListener != null) {
             open.onLeadershipChange(() -> leadershipListener.changed(open));
+            open.departure().pin();
+        }
         periodic.add(open);
         open.throttle(newest.throttled());
         open.assign(newest.registration());
@@ -363,6 +366,40 @@ public final class ShardReplicas {
     private Errors remember(TopicPartition partition, LogDirectory target) {
         preferred.put(partition, target);
         return Errors.NOT_LEADER_OR_FOLLOWER;
+    }
+
+    // ---- migrating between shards
+
+    /** A replica between two shards. */
+    record MigratingReplica(DetachedReplica state, AssignedPartition newest) {}
+
+    /** Takes out a replica that is ready to depart. Returns null, and keeps it, if its disk fails meanwhile. */
+    @Nullable
+    MigratingReplica detach(Partition partition) {
+        DetachedReplica state = partition.detach();
+        if (state == null)
+            return null;
+        periodic.remove(partition.id());
+        Slot.Open slot = (Slot.Open) Objects.requireNonNull(slots.remove(partition.id().topicPartition()));
+        return new MigratingReplica(state, slot.newest());
+    }
+
+    /** Serves a detached replica, which the placement must have on this shard by now. */
+    void attach(MigratingReplica replica) {
+        shard.requireOwner(this);
+        if (stopping != null)
+            return;
+        TopicIdPartition id = replica.newest().partition();
+        PartitionLog log = replica.state().log();
+        try {
+            log.transferTo(store.ownerOf(id.topicPartition()));
+        } catch (LogOfflineException e) {
+            notOpened(id, e);
+            return;
+        }
+        Partition partition = new Partition(context, id, log, replica.state().directory(), replica.newest().minInsyncReplicas());
+        partition.continueFrom(replica.state());
+        serve(partition, replica.newest());
     }
 
     // ---- deleting

@@ -204,7 +204,7 @@ public final class TestBroker implements AutoCloseable {
         Peers unreachable = (_, _, _, _, callback) -> callback.accept(null);
         BrokerContext context = new BrokerContext(config, feature.clock(), random, shards.shard(0), io,
                 images,
-                host, new ReplicaReadings(host.shards(), images), NO_CONTROLLER,
+                host, new ReplicaReadings(host, images), NO_CONTROLLER,
                 new TopicCreator(NO_CONTROLLER),
                 new NoAuthorizer(), () -> unreachable, budgets);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
@@ -327,6 +327,14 @@ public final class TestBroker implements AutoCloseable {
 
     private ShardReplicas of(TopicIdPartition partition) {
         return host.of(partition.topicPartition());
+    }
+
+    /** Begins to take a replica to the next shard. */
+    public void migrate(TopicIdPartition partition) {
+        onShard(() -> {
+            host.migrations().begin(partition, (host.indexOf(partition.topicPartition()) + 1) % shards.size());
+            return true;
+        });
     }
 
     /** Returns a partition's log end offset. */

@@ -19,8 +19,10 @@ import io.tidemark.broker.repair.ReplicaCopies;
 import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.replica.PartitionMemory;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ShardBalancer;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.BrokerCordon;
+import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -102,7 +104,7 @@ final class ReplicaService implements BrokerService {
         memory = new PartitionMemory(context.config(), context.images(), host,
                 context.budgets().of(StateKind.PARTITIONS));
         cordon = new BrokerCordon(context.config(), context.store());
-        readings = new ReplicaReadings(host.shards(), context.images());
+        readings = new ReplicaReadings(host, context.images());
         loadReporter = LoadReporter.of(context.metadataShard(), context.environment().clock(),
                 context.config().nodeId(), context.images(), host, context.io(), context.store(),
                 context.environment().disk());
@@ -178,6 +180,9 @@ final class ReplicaService implements BrokerService {
     @Override
     public void begin() {
         host.begin();
+        new ShardBalancer(context.metadataShard(), context.environment().clock(), host,
+                index -> context.shards().shard(index).utilization(),
+                context.config().get(ThreadKeys.SHARD_BALANCE_THRESHOLD_PERCENT)).begin();
     }
 
     @Override
@@ -191,9 +196,14 @@ final class ReplicaService implements BrokerService {
     @Override
     public List<MetricSource> metrics() {
         List<MetricSource> sources = new ArrayList<>(List.of(new PartitionMetrics(host.shards(), readings),
-                new TopicMetrics(host.shards(), context.images()), this::addDirectories));
+                new TopicMetrics(host.shards(), context.images()), this::addDirectories, this::addMigrations));
         remoteStorage.ifPresent(sources::add);
         return sources;
+    }
+
+    private void addMigrations(MetricPage page) {
+        page.counter("tidemark_shard_migrations_total", "Replicas that have gone from a busy shard to another one.")
+                .add(host.migrations().count());
     }
 
     private void addDirectories(MetricPage page) {

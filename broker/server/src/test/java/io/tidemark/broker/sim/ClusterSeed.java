@@ -44,6 +44,10 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
                 1_000 + random.nextInt(10_000));
     }
 
+    ClusterSeed withShards(int count) {
+        return new ClusterSeed(seed, brokers, partitions, replicas, minInsync, flushAll, count, chaosMs, ioDelayMs, lagMs, latency, lostOneIn, doubledOneIn, segmentMs, retentionBytes);
+    }
+
     /** In half of the seeds one broker has a single shard, and so needs a connection for each shard of a leader. */
     public int shardsOf(int broker) {
         return seed % 2 == 0 && broker == 1 ? 1 : shards;

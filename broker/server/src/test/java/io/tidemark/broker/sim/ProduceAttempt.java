@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.broker.replica.ReplicaMigration;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.replication.flow.SimulatedWrite;
@@ -42,8 +43,7 @@ final class ProduceAttempt implements ProduceListener {
     static void begin(SimulatedPartition partition, ClusterBroker.Incarnation incarnation, ByteBuffer batch,
             int acks, BooleanSupplier isDisconnected, Consumer<ProduceResult> callback) {
         ClusterWorld world = incarnation.broker().world;
-        ShardReplicas on = incarnation.replicas.of(partition.id().topicPartition());
-        on.shard().execute(() -> {
+        Consumer<ShardReplicas> write = on -> {
             switch (on.find(partition.id())) {
                 case PartitionLookup.Unavailable(var error) -> callback.accept(ProduceResult.failed(error));
                 case PartitionLookup.Hosted(Partition here) -> {
@@ -54,7 +54,12 @@ final class ProduceAttempt implements ProduceListener {
                             ProduceRequest.ANY_EPOCH, attempt), isDisconnected));
                 }
             }
-        });
+        };
+        ReplicaMigration migration = incarnation.replicas.migrations().of(partition.id());
+        if (migration == null || !migration.defer(write)) {
+            ShardReplicas on = incarnation.replicas.of(partition.id().topicPartition());
+            on.shard().execute(() -> write.accept(on));
+        }
     }
 
     @Override

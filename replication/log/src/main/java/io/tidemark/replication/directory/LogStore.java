@@ -264,6 +264,11 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
+    /** Returns the environment of the thread that owns a partition now. Does not block. */
+    public LogEnvironment ownerOf(TopicPartition partition) {
+        return setup.owners().apply(partition);
+    }
+
     /** A log to create, with the arguments of {@link #create(TopicPartition, Uuid, LogDirectory)}. */
     public record NewLog(TopicPartition partition, Uuid topicId, @Nullable LogDirectory preferred) {}
 

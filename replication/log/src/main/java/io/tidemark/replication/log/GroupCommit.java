@@ -87,6 +87,10 @@ public final class GroupCommit {
             whenStopped.run();
     }
 
+    public boolean isRunning() {
+        return running;
+    }
+
     /** Allows flushes again after {@link #stop}. */
     public void resume() {
         whenStopped = null;

@@ -12,6 +12,7 @@ import io.tidemark.replication.replica.LogJobs;
 import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.tier.LeaderTier;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -107,6 +108,18 @@ final class CurrentRole implements LogJobs.Owner {
             guarded(() -> apply(next));
     }
 
+    /** Takes the role that the replica had on another shard. */
+    void continueFrom(DetachedReplica replica) {
+        PartitionRegistration registration = replica.registration();
+        newest = registration;
+        guarded(() -> {
+            if (registration.isLedBy(context.brokerId()))
+                beginLeading(registration, replica.tier());
+            else
+                follow(registration);
+        });
+    }
+
     private void apply(PartitionRegistration next) {
         boolean leads = next.isLedBy(context.brokerId());
         if (role instanceof Leader leader && leads && leader.leaderEpoch() == next.leaderEpoch()) {
@@ -137,7 +150,13 @@ final class CurrentRole implements LogJobs.Owner {
             listener.run();
             return;
         }
+        beginLeading(next, null);
+    }
+
+    private void beginLeading(PartitionRegistration next, LeaderTier.@Nullable RemoteState tier) {
         Leader leader = new Leader(context, local, traffic, trimming, pending, next, this::applyRetention);
+        if (tier != null)
+            leader.tiering().continueFrom(tier);
         role = leader;
         leader.begin();
         listener.run();
@@ -182,6 +201,14 @@ final class CurrentRole implements LogJobs.Owner {
         pending.gate().admit(write);
         if (pending.gate().isHolding() && role instanceof Leader leader)
             leader.watchHeldWrites();
+    }
+
+    /** Returns whether all that it has received is written, and for a leader also committed and answered. */
+    boolean isDrained() {
+        if (inTurn || isAwaitingDisk || pending.gate().isHolding() || !pending.produces().isEmpty())
+            return false;
+        return role instanceof Follower follower ? follower.isReady()
+                : local.log().highWatermark() == local.log().logEndOffset();
     }
 
     BackpressureView backpressure() {

@@ -7,4 +7,7 @@ public interface FetchSchedule {
      * truncated, or has flushed what it received.
      */
     void readyToFetch(Partition partition);
+
+    /** Called when a replica has left the shard. Its leader keeps serving it, so no error would end its fetches. */
+    default void forget(Partition partition) {}
 }

@@ -121,6 +121,11 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return !isr.isUnderMinIsr() && !isr.isStillStale();
     }
 
+    /** Returns whether it commits, and waits for nothing but the fetches of its followers. */
+    boolean isSteady() {
+        return isCommitting() && isr.isSettled() && deletes.size() == 0 && tiering.isIdle();
+    }
+
     boolean isAwaitingTransfers() {
         return isr.isAwaitingTransfers();
     }

@@ -54,6 +54,7 @@ public final class Partition {
     private final LogJobs jobs;
     private final TieredRestart tieredRestart;
     private final ReplicaFetching fetching;
+    private final ReplicaDeparture departure;
 
     /**
      * Creates a replica without a role; it gets one by {@link #assign}.
@@ -74,6 +75,7 @@ public final class Partition {
         this.jobs = new LogJobs(context.jobs(), local, role);
         this.tieredRestart = new TieredRestart(context, local, role, jobs);
         this.fetching = new ReplicaFetching(context.shard(), local, traffic, role, jobs, tieredRestart);
+        this.departure = new ReplicaDeparture(local, role, jobs);
     }
 
     private void flushed() {
@@ -229,6 +231,33 @@ public final class Partition {
         context.shard().requireOwner(this);
         role.end(error);
         jobs.stop(isRemoved, whenReleased);
+    }
+
+    // ---- changing the shard
+
+    /** Returns an estimate of the work that it has caused since the last call, to compare it with other replicas. */
+    public long takeWork() {
+        context.shard().requireOwner(this);
+        return traffic.takeWork();
+    }
+
+    /** Decides when this replica may leave its shard. */
+    public ReplicaDeparture departure() {
+        return departure;
+    }
+
+    /** Ends a replica whose {@link #departure} is ready. Returns null if its disk fails meanwhile. */
+    public @Nullable DetachedReplica detach() {
+        context.shard().requireOwner(this);
+        DetachedReplica replica = departure.depart();
+        context.fetches().forget(this);
+        return replica;
+    }
+
+    /** Takes the role of the replica whose log this one was created with. Called before the first {@link #assign}. */
+    public void continueFrom(DetachedReplica replica) {
+        context.shard().requireOwner(this);
+        role.continueFrom(replica);
     }
 
     // ---- writing

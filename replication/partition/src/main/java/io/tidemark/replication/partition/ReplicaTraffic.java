@@ -6,11 +6,16 @@ import io.tidemark.replication.traffic.TopicTraffic;
 
 /** Counts the bytes that enter and leave one replica, for metrics, balancing and throttles. Owned by the shard. */
 final class ReplicaTraffic {
+    /** Roughly how many bytes a shard copies in the time that it needs for a request, and to check a record. */
+    private static final int REQUEST_WORK = 16 << 10;
+    private static final int RECORD_WORK = 64;
+
     private final TopicTraffic topic;
     private final ReplicaThrottle throttle;
 
     /** The bytes that clients have written since {@link #takeAppendedBytes}. */
     private long appendedBytes;
+    private long work;
 
     ReplicaTraffic(TopicTraffic topic, ReplicaThrottle throttle) {
         this.topic = topic;
@@ -29,6 +34,7 @@ final class ReplicaTraffic {
     void appended(long records, int bytes) {
         topic.appended(records, bytes);
         appendedBytes += bytes;
+        addWork(bytes + records * RECORD_WORK);
     }
 
     /** Returns how many bytes were appended as the leader since the last call. */
@@ -38,12 +44,25 @@ final class ReplicaTraffic {
         return taken;
     }
 
+    /** Returns the work since the last call, as the number of bytes that would take as long to copy. */
+    long takeWork() {
+        long taken = work;
+        work = 0;
+        return taken;
+    }
+
+    private void addWork(long bytes) {
+        work += REQUEST_WORK + bytes;
+    }
+
     void receivedFromLeader(int bytes) {
+        addWork(bytes);
         throttle.received(bytes);
         topic.receivedFromLeader(bytes);
     }
 
     void sent(FetchReader reader, int bytes) {
+        addWork(bytes);
         switch (reader) {
             case FetchReader.Consumer _ -> topic.sentToConsumer(bytes);
             case FetchReader.Follower _ -> {

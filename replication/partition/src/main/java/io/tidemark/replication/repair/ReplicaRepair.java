@@ -74,6 +74,11 @@ public final class ReplicaRepair {
         return isBusy;
     }
 
+    /** Whether no damage is known. */
+    public boolean isIdle() {
+        return !isBusy && places.isEmpty();
+    }
+
     // ---- damage
 
     /**

@@ -72,7 +72,7 @@ public final class LocalReplica {
         return log;
     }
 
-    LogDirectory directory() {
+    public LogDirectory directory() {
         return directory;
     }
 
@@ -141,6 +141,10 @@ public final class LocalReplica {
     /** Starts a flush in the background if one is due, or sets a timer for it. */
     public void flushIfDue() {
         flushes.flushIfDue();
+    }
+
+    public boolean isFlushing() {
+        return flushes.isRunning();
     }
 
     /** Starts no flush until {@link #resumeFlushes}, and runs {@code whenStopped} once none runs. */

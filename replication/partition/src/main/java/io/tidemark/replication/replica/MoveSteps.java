@@ -102,6 +102,10 @@ final class MoveSteps {
         whenIdle(then);
     }
 
+    boolean isWorking() {
+        return isWorking;
+    }
+
     boolean isStopped() {
         return isStopped;
     }

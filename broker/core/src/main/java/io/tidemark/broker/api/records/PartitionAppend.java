@@ -4,6 +4,7 @@ import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaDeparture;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.traffic.TopicTraffic;
@@ -31,6 +32,7 @@ final class PartitionAppend implements ProduceListener {
     private ProduceResult produceResult = UNANSWERED;
     private List<BatchValidation.InvalidRecord> badRecords = List.of();
     private @Nullable TopicTraffic traffic;
+    private @Nullable ReplicaDeparture departure;
     private ValidatedAppends.@Nullable BatchFindings findings;
     private @Nullable RecordChecks earlyChecks;
 
@@ -58,6 +60,12 @@ final class PartitionAppend implements ProduceListener {
 
     private static ProduceResult result(BatchValidation.Invalid invalid, long logStartOffset) {
         return new ProduceResult(invalid.error(), invalid.why(), -1, -1, -1, logStartOffset);
+    }
+
+    /** Keeps the replica on its shard until this append is answered. Called there. */
+    void arrivedAt(Partition partition) {
+        departure = partition.departure();
+        departure.writeArrived();
     }
 
     /** Sets where the result is counted. Called on the partition's shard. */
@@ -144,6 +152,8 @@ final class PartitionAppend implements ProduceListener {
         produceResult = result;
         if (traffic != null)
             traffic.produced(result.error());
+        if (departure != null)
+            departure.writeAnswered();
         request.countDown();
     }
 

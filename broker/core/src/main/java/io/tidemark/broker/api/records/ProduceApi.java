@@ -11,6 +11,7 @@ import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ReplicaMigration;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.transactional.TransactionVerification;
@@ -84,10 +85,11 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
-        for (PartitionAppend append : state.openAppends())
-            byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()),
-                    _ -> new ArrayList<>())
-                    .add(append);
+        for (PartitionAppend append : state.openAppends()) {
+            ReplicaMigration migration = replicas.migrations().of(append.openTarget());
+            if (migration == null || !migration.defer(on -> append(on, List.of(append), request)))
+                byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()), _ -> new ArrayList<>()).add(append);
+        }
         byShard.forEach((on, writes) -> dispatch(on, writes, request));
     }
 
@@ -103,6 +105,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         ParallelChecks parallel = checksOf(on);
         for (PartitionAppend append : writes) {
             PartitionLookup lookup = on.find(append.openTarget());
+            if (lookup instanceof PartitionLookup.Hosted(Partition partition))
+                append.arrivedAt(partition);
             if (lookup instanceof PartitionLookup.Hosted(Partition partition)
                     && parallel.needsReadAhead(partition, append))
                 parallel.readAhead(partition, append,

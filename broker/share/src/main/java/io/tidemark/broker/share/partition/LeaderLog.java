@@ -50,6 +50,7 @@ final class LeaderLog implements SourceLog, PendingFetch {
         this.leaderEpoch = leaderEpoch;
         this.shard = shard;
         this.cluster = cluster;
+        partition.departure().pin();
     }
 
     @Override
@@ -171,6 +172,8 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     @Override
     public void close() {
+        if (!isClosed)
+            partition.departure().unpin();
         isClosed = true;
         if (isWatched)
             partition.removePendingFetch(this);

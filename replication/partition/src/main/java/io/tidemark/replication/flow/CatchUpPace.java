@@ -31,6 +31,9 @@ final class CatchUpPace {
     static final int MIN_REST_PERIODS = 2;
     static final int MAX_REST_PERIODS = 128;
 
+    /** The longest wait. Each partition may append once within it, so a shorter one would let large batches exceed the rate. */
+    private static final int MAX_DEBT_PERIODS = 2;
+
     private final SharedWindow shared;
     private final long periodMs;
     private final long burstMs;
@@ -73,8 +76,8 @@ final class CatchUpPace {
             countedPeriodMs = periodStartMs;
             if (bytesPerMs == 0)
                 return;
-            double costMs = bytes / bytesPerMs;
-            paidMs = Math.min(Math.max(paidMs, nowMs) + costMs, nowMs + periodMs);
+            double costMs = Math.min(bytes / bytesPerMs, (double) (periodMs - burstMs));
+            paidMs = Math.min(Math.max(paidMs, nowMs) + costMs, nowMs + MAX_DEBT_PERIODS * periodMs);
             ownPaidMs = Math.min(Math.max(ownPaidMs, nowMs) + costMs * sharingPartitions, paidMs);
         }
 

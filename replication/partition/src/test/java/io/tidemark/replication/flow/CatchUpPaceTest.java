@@ -97,6 +97,15 @@ class CatchUpPaceTest {
     }
 
     @Test
+    void largeBatchesOfManyPartitionsArePaidForBeyondOnePeriod() {
+        settledRate(1_000, 1_000);
+        for (int i = 0; i < 10; i++)
+            shared.newCatchUpShare().appended(1_000_000);
+        heavy.appended(100_000_000);
+        assertThat(heavy.delayMs()).isBetween((long) PERIOD_MS, 2L * PERIOD_MS);
+    }
+
+    @Test
     void hugeBatchDelaysItsPartitionByLessThanAPeriod() {
         settledRate(1_000, 1_000);
         heavy.appended(100_000_000);

@@ -71,6 +71,8 @@ public final class LoadedStores implements SslEngineFactory {
         Map<String, Object> delegated = new HashMap<>(settings.values());
         if (isPem)
             delegated.keySet().removeAll(KEY_STORE_SETTINGS);
+        if (TlsContexts.isBoringSslChosen(settings))
+            delegated.remove(SslConfigs.SSL_PROVIDER_CONFIG);
         try (DefaultSslEngineFactory kafka = new DefaultSslEngineFactory()) {
             kafka.configure(delegated);
             KeyStore keys = isPem ? pemKeys(settings) : kafka.keystore();

@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
  */
 record TlsContexts(SslContext server, SslContext client, StoreCertificates certificates) {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContexts.class);
+    /** The value of {@code ssl.provider} that selects BoringSSL also where it has to check the keys of clients. */
+    private static final String BORINGSSL = "BoringSSL";
+
     private static final boolean HAS_BORINGSSL = hasBoringSsl();
     private static final List<String> BORINGSSL_TLS_13_SUITES = List.of("TLS_AES_128_GCM_SHA256",
             "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
@@ -59,12 +62,16 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
         // BoringSSL cannot check P-521 and Ed25519 keys. The keys of clients are not known in advance; those of other
         // nodes are taken to be like this node's.
         boolean checksClients = peers != ListenerPeers.NODES && settings.clientAuth() != ClientAuth.NONE;
-        SslProvider inbound = needsJava || checksClients ? SslProvider.JDK : SslProvider.OPENSSL;
+        boolean isBoringSslChosen = isBoringSslChosen(settings);
+        if (isBoringSslChosen)
+            requireBoringSsl(settings, needsJava, checksClients);
+        boolean acceptsWithJava = needsJava || (checksClients && !isBoringSslChosen);
+        SslProvider inbound = acceptsWithJava ? SslProvider.JDK : SslProvider.OPENSSL;
         SslProvider outbound = needsJava ? SslProvider.JDK : SslProvider.OPENSSL;
         KeyManagerFactory plain = keyManagers(settings, keys);
         KeyManagerFactory keyManagers = needsJava ? plain : new OpenSslCachingX509KeyManagerFactory(plain);
         TrustManagerFactory trustManagers = trustManagers(settings, trusted);
-        SslContextBuilder accepting = SslContextBuilder.forServer(checksClients ? plain : keyManagers);
+        SslContextBuilder accepting = SslContextBuilder.forServer(acceptsWithJava ? plain : keyManagers);
         SslContext server = trusting(configured(accepting, settings, inbound), trustManagers)
                 .clientAuth(settings.clientAuth()).build();
         String identification = settings.text(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
@@ -72,6 +79,28 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
         SslContext client = trusting(configured(connecting, settings, outbound), trustManagers)
                 .endpointIdentificationAlgorithm(identification.isEmpty() ? null : identification).build();
         return new TlsContexts(server, client, certificates);
+    }
+
+    static boolean isBoringSslChosen(TlsSettings settings) {
+        return settings.text(SslConfigs.SSL_PROVIDER_CONFIG).equalsIgnoreCase(BORINGSSL);
+    }
+
+    /** Fails if BoringSSL would ignore a setting, or accept a client that Java's engine can be told to refuse. */
+    private static void requireBoringSsl(TlsSettings settings, boolean needsJava, boolean checksClients)
+            throws GeneralSecurityException {
+        if (needsJava)
+            throw new GeneralSecurityException(
+                    "ssl.provider=BoringSSL needs its native library, and does not work with"
+                            + " ssl.cipher.suites, ssl.secure.random.implementation, disabled suites of TLS 1.3, or P-521 and"
+                            + " Ed25519 keys; remove ssl.provider");
+        if (checksClients && !protocols(settings, enabledInJava()).equals(List.of("TLSv1.3")))
+            throw new GeneralSecurityException(
+                    "with ssl.provider=BoringSSL, clients of TLS 1.2 could sign with SHA-1;"
+                            + " set ssl.enabled.protocols=TLSv1.3, or remove ssl.provider");
+    }
+
+    private static String javaProvider(TlsSettings settings) {
+        return isBoringSslChosen(settings) ? "" : settings.text(SslConfigs.SSL_PROVIDER_CONFIG);
     }
 
     /**
@@ -82,7 +111,7 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
             ListenerPeers peers) throws GeneralSecurityException {
         return !HAS_BORINGSSL
                 || !List.of(enabledInJava().getCipherSuites()).containsAll(BORINGSSL_TLS_13_SUITES)
-                || !settings.text(SslConfigs.SSL_PROVIDER_CONFIG).isEmpty()
+                || !javaProvider(settings).isEmpty()
                 || !settings.text(SslConfigs.SSL_SECURE_RANDOM_IMPLEMENTATION_CONFIG).isEmpty()
                 || !settings.list(SslConfigs.SSL_CIPHER_SUITES_CONFIG).isEmpty()
                 || !StoreCertificates.suitBoringSsl(certificates.own())
@@ -154,7 +183,7 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
             builder.ciphers(null, (_, defaults, _) -> defaultSuites(defaults, java));
         else
             builder.ciphers(ciphers);
-        String provider = settings.text(SslConfigs.SSL_PROVIDER_CONFIG);
+        String provider = javaProvider(settings);
         if (!provider.isEmpty())
             builder.sslContextProvider(provider(provider));
         String random = settings.text(SslConfigs.SSL_SECURE_RANDOM_IMPLEMENTATION_CONFIG);

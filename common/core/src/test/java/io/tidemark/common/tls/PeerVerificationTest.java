@@ -330,6 +330,23 @@ class PeerVerificationTest {
     }
 
     @Test
+    void boringSslChecksClientsWhereItIsChosen() throws Exception {
+        SslContext server = load(config("ssl.provider=BoringSSL\nssl.enabled.protocols=TLSv1.3"),
+                ListenerPeers.CLIENTS).server();
+        assertThat(server).isNotInstanceOf(JdkSslContext.class);
+        assertThat(new TestPeer(valid, TLS_13).handshake(server)).isEqualTo(PEER);
+        assertThat(new TestPeer(selfSigned(), TLS_13).handshake(server)).isEqualTo(REFUSED);
+        assertThat(new TestPeer(null, TLS_13).handshake(server)).isEqualTo(REFUSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "ssl.enabled.protocols=TLSv1.3\nssl.cipher.suites=TLS_AES_256_GCM_SHA384"})
+    void choosingBoringSslStopsTheNodeIfItWouldCheckLess(String settings) {
+        assertThatThrownBy(() -> load(config("ssl.provider=BoringSSL\n" + settings), ListenerPeers.CLIENTS))
+                .hasMessageContaining("remove ssl.provider");
+    }
+
+    @Test
     void onlyListedCipherSuitesAreSpoken() throws Exception {
         ListenerTls tls = load(config("ssl.cipher.suites=TLS_AES_256_GCM_SHA384"), ListenerPeers.NODES);
         for (SslContext context : List.of(tls.server(), tls.client())) {

@@ -114,7 +114,8 @@ public final class SecurityKeys {
             .dynamicPerBroker().perListener().served().doc("The algorithm of Java's trust manager.");
     public static final ConfigKey<Optional<String>> SSL_PROVIDER = TABLE
             .optional("ssl.provider", ValueType.TEXT)
-            .dynamicPerBroker().perListener().served().doc("The Java security provider for TLS.");
+            .dynamicPerBroker().perListener().served()
+            .doc("The Java security provider for TLS, or `BoringSSL` to use that faster engine also for clients with certificates.");
     public static final ConfigKey<Optional<String>> SSL_SECURE_RANDOM_IMPLEMENTATION = TABLE
             .optional("ssl.secure.random.implementation", ValueType.TEXT)
             .dynamicPerBroker().perListener().served().doc("Java's source of random numbers for TLS.");

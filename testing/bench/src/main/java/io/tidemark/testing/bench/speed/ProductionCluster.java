@@ -29,6 +29,9 @@ final class ProductionCluster implements AutoCloseable {
             inter.broker.listener.name=INTERNAL
             """;
 
+    private static final String ENGINE = Boolean.getBoolean("boringssl")
+            ? "ssl.provider=BoringSSL\nssl.enabled.protocols=TLSv1.3\n" : "";
+
     private final DistantHosts hosts = new DistantHosts(NodeHosts.LOOPBACK, ROUND_TRIP);
     private final Path home;
     private final ClientProtocol protocol;
@@ -43,7 +46,7 @@ final class ProductionCluster implements AutoCloseable {
 
     LoadTopic startTidemark() throws Exception {
         return start(TidemarkCluster.create(home, this::data, Clusters.launcher(), NODES,
-                _ -> settings + "num.shards=" + SHARDS, hosts));
+                _ -> settings + ENGINE + "num.shards=" + SHARDS, hosts));
     }
 
     LoadTopic startKafka() throws Exception {

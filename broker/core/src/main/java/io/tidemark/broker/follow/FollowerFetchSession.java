@@ -69,6 +69,7 @@ final class FollowerFetchSession {
                 .setFetchOffset(position.fetchOffset())
                 .setLastFetchedEpoch(position.lastFetchedEpoch())
                 .setLogStartOffset(position.logStartOffset())
+                .setHighWatermark(position.unverifiedOffset())
                 .setPartitionMaxBytes(maxBytes);
     }
 

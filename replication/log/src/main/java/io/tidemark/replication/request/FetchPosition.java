@@ -9,6 +9,13 @@ package io.tidemark.replication.request;
  * @param fetchOffset its log end offset; with {@code flush.messages=1} everything below it is flushed
  * @param lastFetchedEpoch the epoch of its last record, or {@link PartitionFetch#NO_EPOCH}
  * @param logStartOffset its log start offset
+ * @param unverifiedOffset as in {@link FetchReader.Follower}
  */
 public record FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
-        long logStartOffset) {}
+        long logStartOffset, long unverifiedOffset) {
+    public FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
+            long logStartOffset) {
+        this(leader, leaderEpoch, fetchOffset, lastFetchedEpoch, logStartOffset,
+                FetchReader.Follower.ALL_VERIFIED);
+    }
+}

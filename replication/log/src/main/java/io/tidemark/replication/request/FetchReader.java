@@ -34,6 +34,15 @@ public sealed interface FetchReader {
      * @param brokerId the follower's broker id
      * @param brokerEpoch the epoch of its broker's registration
      * @param logStartOffset its own log start offset
+     * @param unverifiedOffset from where on its records may differ from the leader's although their epochs are equal. It
+     *     is sent as the fetch's high watermark (KIP-1166)
      */
-    record Follower(int brokerId, long brokerEpoch, long logStartOffset) implements FetchReader {}
+    record Follower(int brokerId, long brokerEpoch, long logStartOffset,
+            long unverifiedOffset) implements FetchReader {
+        public static final long ALL_VERIFIED = Long.MAX_VALUE;
+
+        public Follower(int brokerId, long brokerEpoch, long logStartOffset) {
+            this(brokerId, brokerEpoch, logStartOffset, ALL_VERIFIED);
+        }
+    }
 }

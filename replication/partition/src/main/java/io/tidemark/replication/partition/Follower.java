@@ -1,13 +1,16 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.common.id.Era;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOutcome.Refused;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.FetchPosition;
+import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.LeaderResponse;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.internals.Topic;
@@ -108,7 +111,21 @@ final class Follower implements PartitionRole {
         PartitionLog log = local.log();
         return !isReady() ? null
                 : new FetchPosition(registration.leader(), registration.leaderEpoch(), log.logEndOffset(),
-                        log.epochOfLastRecord(), log.durableLogStartOffset());
+                        log.epochOfLastRecord(), log.durableLogStartOffset(), unverifiedOffset());
+    }
+
+    /**
+     * Two leaders of a mirror may copy the same offsets before and after the source has compacted them. So epochs say
+     * nothing about such records above the high watermark, until the leader has accepted a fetch.
+     */
+    private long unverifiedOffset() {
+        Mirroring mirroring = registration.mirroring();
+        if (mirroring == null || leaderHighWatermark != Long.MAX_VALUE)
+            return FetchReader.Follower.ALL_VERIFIED;
+        PartitionLog log = local.log();
+        boolean isCompacted = mirroring.countsAsCompacted() || log.config().compaction().isOn();
+        return isCompacted && Era.of(log.epochOfLastRecord()) < mirroring.era() ? log.highWatermark()
+                : FetchReader.Follower.ALL_VERIFIED;
     }
 
     FollowerStep fetched(FetchPosition sent, LeaderResponse response) {

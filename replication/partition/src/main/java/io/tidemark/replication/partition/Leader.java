@@ -302,10 +302,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         FetchedPartition read = followerReads.read(fetch, reader.brokerId(), atLeastOneBatch);
         if (read.isUrgent())
             return read;
-        if (PartitionReads.endsWithUnknownEpoch(local.log(), fetch)
-                && !isr.hasReplicated(reader.brokerId(), fetch.fetchOffset())) {
+        long verifiedEnd = verifiedEnd(fetch, reader);
+        if (verifiedEnd < fetch.fetchOffset()) {
             read.release();
-            return refuseUnverified(fetch, reader);
+            return refuseUnverified(fetch, reader, verifiedEnd);
         }
         if (isr.isBehindProgress(reader, fetch.fetchOffset()))
             fetches.wake();
@@ -344,15 +344,26 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         }
     }
 
+    /** Returns how far a follower's log, whose epochs do not contradict this one's, is known to have the same records. */
+    private long verifiedEnd(PartitionFetch fetch, FetchReader.Follower reader) {
+        if (PartitionReads.endsWithUnknownEpoch(local.log(), fetch)
+                && !isr.hasReplicated(reader.brokerId(), fetch.fetchOffset()))
+            return local.log().logStartOffset() - 1;
+        boolean isInDoubt = reader.unverifiedOffset() < fetch.fetchOffset()
+                && !isr.hasReplicated(reader.brokerId(), 0);
+        return isInDoubt ? reader.unverifiedOffset() : fetch.fetchOffset();
+    }
+
     /**
-     * Makes a follower discard a log whose last records may never have been committed. Its producer states would keep
+     * Makes a follower discard records that may never have been committed. Its producer states would keep
      * them, and as a leader it would acknowledge their retries without storing them. A follower that the metadata of
      * another partition epoch shows as electable must keep its log, and retries.
      */
-    private FetchedPartition refuseUnverified(PartitionFetch fetch, FetchReader.Follower reader) {
+    private FetchedPartition refuseUnverified(PartitionFetch fetch, FetchReader.Follower reader,
+            long verifiedEnd) {
         return context.cluster().isEligible(local.id(), reader.brokerId())
                 ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
-                : PartitionReads.divergingBeforeStart(local.log(), fetch);
+                : PartitionReads.divergingAt(local.log(), fetch, verifiedEnd);
     }
 
     /** Members of the ISR are never throttled, since produce requests wait for them. */

@@ -174,9 +174,9 @@ final class PartitionReads {
                 && fetch.lastFetchedEpoch() < log.epochAt(log.logStartOffset());
     }
 
-    /** Reports that the logs are not known to agree on the last record before this log's start. */
-    static FetchedPartition divergingBeforeStart(PartitionLog log, PartitionFetch fetch) {
-        return answer(log, new EpochEndOffset(fetch.lastFetchedEpoch(), log.logStartOffset() - 1), List.of(),
+    /** Reports that the logs are not known to agree from an offset on. */
+    static FetchedPartition divergingAt(PartitionLog log, PartitionFetch fetch, long offset) {
+        return answer(log, new EpochEndOffset(fetch.lastFetchedEpoch(), offset), List.of(),
                 null, Rest.NONE);
     }
 

@@ -3,14 +3,18 @@ package io.tidemark.replication.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.id.Era;
+import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.Mirroring;
+import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FoundEpochEnd;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
@@ -19,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
@@ -76,6 +81,28 @@ class MirroredLeaderTest {
         PartitionFetch fetch = new PartitionFetch(new FetchReader.Follower(2, 20, 0), 9, EPOCH, 4, 100);
         assertThat(it.call(() -> it.partition.fetch(fetch, true)).diverging())
                 .isEqualTo(new EpochEndOffset(3, 1));
+    }
+
+    @Test
+    void onlyAFollowerOutsideTheIsrDiscardsUncommittedRecordsOfACompactedCopy() {
+        copy(plain(0, 3), plain(1, 3));
+        it.run(() -> it.partition.assign(new PartitionRegistration(1, EPOCH + 1, 100, BrokerIds.of(1, 2, 3),
+                BrokerIds.of(1, 2), READ_ONLY)));
+        IntFunction<FetchedPartition> fetch = broker -> it.call(() -> it.partition.fetch(
+                new PartitionFetch(new FetchReader.Follower(broker, 10L * broker, 0, 1), 2, EPOCH + 1, 3,
+                        100),
+                true));
+        assertThat(fetch.apply(2).diverging()).isNull();
+        assertThat(fetch.apply(3).diverging()).isEqualTo(new EpochEndOffset(3, 1));
+    }
+
+    @Test
+    void aFollowerOfACompactedCopyNamesItsUncommittedRecords() {
+        copy(plain(0, 3));
+        it.run(() -> it.partition.assign(new PartitionRegistration(2, EPOCH + 1, 100, BrokerIds.of(1, 2, 3),
+                BrokerIds.of(2, 3), READ_ONLY)));
+        assertThat(it.call(it.partition.fetching()::nextFetch))
+                .isEqualTo(new FetchPosition(2, EPOCH + 1, 1, 3, 0, 0));
     }
 
     @Test

@@ -268,7 +268,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             for (FetchTopic topic : body.topics()) {
                 for (FetchPartition each : topic.partitions())
                     into.put(key(topic.topicId(), topic.topic(), each.partition()),
-                            new PartitionFetch(reader(each.logStartOffset()), each.fetchOffset(),
+                            new PartitionFetch(reader(each.logStartOffset(), each.highWatermark()),
+                                    each.fetchOffset(),
                                     epoch(each.currentLeaderEpoch()), epoch(each.lastFetchedEpoch()),
                                     each.partitionMaxBytes()));
             }
@@ -283,12 +284,12 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                     : body.replicaId();
         }
 
-        private FetchReader reader(long logStartOffset) {
+        private FetchReader reader(long logStartOffset, long unverifiedOffset) {
             boolean hasState = request.version() >= FIRST_WITH_REPLICA_STATE;
             int replica = replica();
             if (replica >= 0)
                 return new FetchReader.Follower(replica, hasState ? body.replicaState().replicaEpoch() : -1,
-                        logStartOffset);
+                        logStartOffset, unverifiedOffset);
             if (replica == FetchRequest.DEBUGGING_CONSUMER_ID)
                 return new FetchReader.Repair();
             return new FetchReader.Consumer(body.isolationLevel() == READ_COMMITTED,
@@ -314,7 +315,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         private void respond(int sessionId, List<FetchSession.SessionResult> answers) {
             ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
             FetchResponseBuilder builder = new FetchResponseBuilder(view, request.version(),
-                    reader(NO_OFFSET));
+                    reader(NO_OFFSET, FetchReader.Follower.ALL_VERIFIED));
             FetchResponseData response = builder.build(sessionId, answers);
             if (session != null)
                 ShardHints.addTo(response, body, session);

@@ -43,6 +43,9 @@ final class CopySession {
     private Step step;
     private int askedEpoch;
     private long sourceStart;
+
+    /** Where the epochs have shown a divergence that the next fetch must confirm; -1 if they have not. */
+    private long divergedOffset = -1;
     private long fetchedMs;
     private boolean isByName;
 
@@ -145,9 +148,20 @@ final class CopySession {
         if (own.leaderEpoch() < theirs.leaderEpoch())
             askedEpoch = own.leaderEpoch();
         else if (common < end())
-            copy.diverged(common);
+            suspectDivergence(common);
         else
             step = Step.COMPARE;
+    }
+
+    /**
+     * OffsetForLeaderEpoch has no topic id, so its answer may be about a successor of the topic. An operator is offered
+     * to discard records only after a fetch has shown that the topic is still the same.
+     */
+    private void suspectDivergence(long offset) {
+        divergedOffset = offset;
+        step = Step.COMPARE;
+        if (copy.isCompacted())
+            copy.diverged(offset);
     }
 
     void onStart(long offset) {
@@ -193,6 +207,8 @@ final class CopySession {
         checkedMs = fetchedMs;
         if (isByName && !copy.uncheckedTime().admit(elapsedMs)) {
             copy.reconnect();
+        } else if (divergedOffset >= 0) {
+            copy.diverged(divergedOffset);
         } else if (batches.isUnreadable()) {
             copy.halt(Halt.unreadable(end()));
         } else if (batches.highWatermark() < end()) {
@@ -235,7 +251,9 @@ final class CopySession {
     }
 
     void onError(Errors error) {
-        if (error == Errors.OFFSET_OUT_OF_RANGE && (step == Step.COPY || step == Step.COMPARE))
+        if (error == Errors.OFFSET_OUT_OF_RANGE && divergedOffset >= 0)
+            copy.diverged(divergedOffset);
+        else if (error == Errors.OFFSET_OUT_OF_RANGE && (step == Step.COPY || step == Step.COMPARE))
             step = Step.FIND_START;
         else
             copy.refused(error);

@@ -58,6 +58,7 @@ final class PartitionCopy {
     private long sourceLogStart;
     private long lastAppendOffset;
     private long lastAppendMs;
+    private boolean haveReplicasAgreed;
     private boolean isClosed;
 
     PartitionCopy(Clock clock, CopyAssignment assignment, LeaderMirroring leader) {
@@ -230,7 +231,10 @@ final class PartitionCopy {
 
     /** Returns 0 if more may be fetched; otherwise for how long the disk or the followers have prevented that. */
     long heldMs() {
-        boolean mayFetch = leader.hasRoom() && leader.log().highWatermark() >= lastAppendOffset;
+        haveReplicasAgreed = haveReplicasAgreed || leader.doReplicasAgree();
+        // A follower may have these offsets from before a compaction, with the same epochs. It must truncate them first.
+        boolean mayFetch = (haveReplicasAgreed || !isCompacted()) && leader.hasRoom()
+                && leader.log().highWatermark() >= lastAppendOffset;
         return mayFetch ? 0 : Math.max(1, clock.monotonicMs() - lastAppendMs);
     }
 

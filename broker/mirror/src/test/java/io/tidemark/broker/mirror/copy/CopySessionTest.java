@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,28 @@ class CopySessionTest {
 
         assertThat(progress().hasResumption()).isFalse();
         assertThat(progress().getProblem()).contains("offsets 1 to 1", "was compacted", "failover --topics");
+    }
+
+    @Test
+    void aNewLeaderCopiesNothingBeforeItsFollowersHaveDroppedTheirOwnEnds() {
+        PartitionCopy next = replica
+                .call(() -> new PartitionCopy(replica.scheduler.clock(), copy.assignment(),
+                        Objects.requireNonNull(replica.partition.mirroring())));
+        replica.followerFetches(2, 2, OWN_EPOCH);
+        assertThat(replica.call(next::heldMs)).isPositive();
+        replica.followerFetches(3, 2, OWN_EPOCH);
+        assertThat(replica.call(next::heldMs)).isZero();
+    }
+
+    @Test
+    void aTruncationIsOfferedOnlyAfterAFetchHasFoundTheSameTopic() {
+        copy = replica.call(() -> new PartitionCopy(replica.scheduler.clock(),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, false, true),
+                Objects.requireNonNull(replica.partition.mirroring())));
+        CopySession session = connect(4, Map.of(1, new EpochEndOffset(1, 1)));
+        assertThat(progress().hasResumption()).isFalse();
+        replica.run(() -> session.onError(Errors.OFFSET_OUT_OF_RANGE));
+        assertThat(progress().hasResumption()).isEqualTo(!isCompacted);
     }
 
     @Test

@@ -157,7 +157,8 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
                 open.put(new FetchKey(topic.topicId(), "", each.partition()),
                         new PartitionFetch(
                                 new FetchReader.Follower(request.replicaState().replicaId(),
-                                        request.replicaState().replicaEpoch(), each.logStartOffset()),
+                                        request.replicaState().replicaEpoch(), each.logStartOffset(),
+                                        each.highWatermark()),
                                 each.fetchOffset(), each.currentLeaderEpoch(), each.lastFetchedEpoch(),
                                 each.partitionMaxBytes()));
         }

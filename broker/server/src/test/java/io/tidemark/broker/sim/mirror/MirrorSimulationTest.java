@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Two clusters with faults on both sides and on their link. The campaign is {@code mirrors}. */
 @ExtendWith(QuietLogging.class)
 class MirrorSimulationTest {
-    private static final int SEEDS = 80;
+    private static final int SEEDS = 150;
 
     @Test
     void aCopyHasOneHistoryOfItsSourceAndKeepsItsOwnWritesAfterThePromotion() {

@@ -37,10 +37,11 @@ public final class ReplicaReadings {
         List<ReplicaReading> all = new ArrayList<>();
         TopicsImage topics = images.get().topics();
         for (ShardReplicas shard : host.shards())
-            all.addAll(ShardSlices.read(shard.shard(), shard::partitions, (Partition each, List<ReplicaReading> rows) -> {
-                if (!each.departure().hasDeparted())
-                    rows.add(ReplicaReading.of(each, topics));
-            }));
+            all.addAll(ShardSlices.read(shard.shard(), shard::partitions,
+                    (Partition each, List<ReplicaReading> rows) -> {
+                        if (!each.departure().hasDeparted())
+                            rows.add(ReplicaReading.of(each, topics));
+                    }));
         return all;
     }
 

@@ -32,12 +32,13 @@ public final class ShardBalancePolicy {
     /** Bounded by the number of choices within {@link #MIN_STAY_MS}. */
     private final Map<TopicIdPartition, Long> chosenMs = new HashMap<>();
 
-    /** @param utilization the part of a core that each shard uses */
+    /** Chooses by the part of a core that each shard uses. */
     public Optional<PlannedMigration> choose(double[] utilization, List<ReplicaShare> replicas, long nowMs) {
         chosenMs.values().removeIf(ms -> nowMs - ms >= MIN_STAY_MS);
         int target = IntStream.range(0, utilization.length).boxed()
                 .min(Comparator.comparingDouble(shard -> utilization[shard])).orElseThrow();
-        ToDoubleFunction<ReplicaShare> relief = each -> relief(each.share(), utilization[each.shard()], utilization[target]);
+        ToDoubleFunction<ReplicaShare> relief = each -> relief(each.share(), utilization[each.shard()],
+                utilization[target]);
         Optional<ReplicaShare> best = replicas.stream()
                 .filter(each -> !chosenMs.containsKey(each.partition()) && relief.applyAsDouble(each) > 0)
                 .max(Comparator.comparingDouble(relief));

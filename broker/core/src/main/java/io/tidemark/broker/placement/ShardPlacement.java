@@ -128,7 +128,8 @@ public final class ShardPlacement {
     public @Nullable BooleanSupplier prepareChange(TopicPartition partition, int shard) {
         if (!(places.get(partition) instanceof Place.Assigned now))
             return null;
-        return () -> places.replace(partition, now, new Place.Assigned(shard, now.firstShard(), now.leader()));
+        return () -> places.replace(partition, now,
+                new Place.Assigned(shard, now.firstShard(), now.leader()));
     }
 
     /**

@@ -22,14 +22,16 @@ final class DeferredWrites {
 
     /** Returns false if the writes have been released, and the caller must send this one to the replica's shard. */
     boolean add(Consumer<ShardReplicas> write) {
-        return newest.updateAndGet(chain -> chain == NoWrites.RELEASED ? chain : new LaterWrite(write, chain)) != NoWrites.RELEASED;
+        return newest.updateAndGet(chain -> chain == NoWrites.RELEASED ? chain
+                : new LaterWrite(write, chain)) != NoWrites.RELEASED;
     }
 
     /** Runs all writes. Those that arrive meanwhile still wait for their turn. Called once, on the replica's shard. */
     void releaseOn(ShardReplicas owner) {
         while (!newest.compareAndSet(NoWrites.OPEN, NoWrites.RELEASED)) {
             Deque<Consumer<ShardReplicas>> writes = new ArrayDeque<>();
-            for (Chain chain = newest.getAndSet(NoWrites.OPEN); chain instanceof LaterWrite each; chain = each.earlier())
+            for (Chain chain = newest.getAndSet(NoWrites.OPEN); chain instanceof LaterWrite each; chain = each
+                    .earlier())
                 writes.addFirst(each.write());
             writes.forEach(write -> write.accept(owner));
         }

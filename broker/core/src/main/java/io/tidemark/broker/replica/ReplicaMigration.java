@@ -45,7 +45,8 @@ public final class ReplicaMigration {
     private ShardReplicas.@Nullable MigratingReplica inTransit;
 
     /** @param placeOnTarget changes the placement; may run twice, on any thread */
-    ReplicaMigration(TopicIdPartition partition, ShardReplicas source, ShardReplicas target, Runnable placeOnTarget, Clock clock) {
+    ReplicaMigration(TopicIdPartition partition, ShardReplicas source, ShardReplicas target,
+            Runnable placeOnTarget, Clock clock) {
         this.partition = partition;
         this.source = source;
         this.target = target;
@@ -91,7 +92,8 @@ public final class ReplicaMigration {
 
     private void drain() {
         if (!(source.find(partition) instanceof ShardReplicas.PartitionLookup.Hosted(Partition replica))
-                || !replica.departure().isPossible() || phase.get() == Phase.CANCELLED || elapsedMs() > MAX_DRAIN_MS)
+                || !replica.departure().isPossible() || phase.get() == Phase.CANCELLED
+                || elapsedMs() > MAX_DRAIN_MS)
             writes.releaseOn(source);
         else if (replica.departure().isReady())
             depart(replica);
@@ -119,7 +121,8 @@ public final class ReplicaMigration {
         placeOnTarget.run();
         target.attach(replica);
         writes.releaseOn(target);
-        LOG.info("Migrated {} from {} to {} in {} ms", partition.topicPartition(), source.shard(), target.shard(), elapsedMs());
+        LOG.info("Migrated {} from {} to {} in {} ms", partition.topicPartition(), source.shard(),
+                target.shard(), elapsedMs());
     }
 
     private long elapsedMs() {

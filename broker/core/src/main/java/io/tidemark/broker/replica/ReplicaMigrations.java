@@ -31,10 +31,11 @@ public final class ReplicaMigrations {
         BooleanSupplier change = placement.prepareChange(partition.topicPartition(), target);
         if (running() != null || change == null || source == target)
             return;
-        ReplicaMigration migration = new ReplicaMigration(partition, shards.get(source), shards.get(target), () -> {
-            if (change.getAsBoolean())
-                count.incrementAndGet();
-        }, clock);
+        ReplicaMigration migration = new ReplicaMigration(partition, shards.get(source), shards.get(target),
+                () -> {
+                    if (change.getAsBoolean())
+                        count.incrementAndGet();
+                }, clock);
         latest = migration;
         migration.begin(shards);
     }
@@ -58,7 +59,8 @@ public final class ReplicaMigrations {
      */
     public @Nullable ShardReplicas successorOf(ShardReplicas asked, TopicIdPartition partition) {
         ReplicaMigration migration = of(partition);
-        ShardReplicas owner = migration == null ? shards.get(placement.shardOf(partition.topicPartition())) : migration.owner();
+        ShardReplicas owner = migration == null ? shards.get(placement.shardOf(partition.topicPartition()))
+                : migration.owner();
         return owner.equals(asked) ? null : owner;
     }
 

@@ -32,7 +32,8 @@ public final class ShardBalancer {
      * @param utilization returns the part of a core that a shard uses, by its index
      * @param thresholdPercent the utilization above which a shard is busy
      */
-    public ShardBalancer(Shard shard, Clock clock, ReplicaHost host, IntToDoubleFunction utilization, int thresholdPercent) {
+    public ShardBalancer(Shard shard, Clock clock, ReplicaHost host, IntToDoubleFunction utilization,
+            int thresholdPercent) {
         this.shard = shard;
         this.clock = clock;
         this.host = host;
@@ -48,9 +49,11 @@ public final class ShardBalancer {
 
     private void check() {
         double[] loads = IntStream.range(0, host.shards().size()).mapToDouble(utilization).toArray();
-        List<Integer> busy = IntStream.range(0, loads.length).filter(each -> loads[each] * 100 > thresholdPercent).boxed().toList();
+        List<Integer> busy = IntStream.range(0, loads.length)
+                .filter(each -> loads[each] * 100 > thresholdPercent).boxed().toList();
         FanOut.<Integer, List<ReplicaShare>>run(busy,
-                (index, found) -> host.shards().get(index).shard().dispatch(() -> found.accept(measure(index)), () -> found.accept(List.of())),
+                (index, found) -> host.shards().get(index).shard()
+                        .dispatch(() -> found.accept(measure(index)), () -> found.accept(List.of())),
                 shares -> shard.execute(() -> decide(loads, busy, shares)));
     }
 
@@ -60,12 +63,14 @@ public final class ShardBalancer {
         long[] work = partitions.stream().mapToLong(Partition::takeWork).toArray();
         double total = (double) Arrays.stream(work).sum();
         return IntStream.range(0, work.length)
-                .filter(i -> work[i] > total * ShardBalancePolicy.MIN_RELIEF && partitions.get(i).departure().isPossible())
+                .filter(i -> work[i] > total * ShardBalancePolicy.MIN_RELIEF
+                        && partitions.get(i).departure().isPossible())
                 .mapToObj(i -> new ReplicaShare(partitions.get(i).id(), index, work[i] / total)).toList();
     }
 
     private void decide(double[] loads, List<Integer> busy, List<List<ReplicaShare>> shares) {
-        List<ReplicaShare> recent = shares.stream().flatMap(List::stream).filter(each -> busyBefore.contains(each.shard())).toList();
+        List<ReplicaShare> recent = shares.stream().flatMap(List::stream)
+                .filter(each -> busyBefore.contains(each.shard())).toList();
         Optional<PlannedMigration> plan = policy.choose(loads, recent, clock.monotonicMs());
         plan.ifPresent(each -> host.migrations().begin(each.partition(), each.target()));
         // Connections take a moment to follow a replica, so the next loads are no basis for a decision.

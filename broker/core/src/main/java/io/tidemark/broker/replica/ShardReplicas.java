@@ -397,7 +397,8 @@ public final class ShardReplicas {
             notOpened(id, e);
             return;
         }
-        Partition partition = new Partition(context, id, log, replica.state().directory(), replica.newest().minInsyncReplicas());
+        Partition partition = new Partition(context, id, log, replica.state().directory(),
+                replica.newest().minInsyncReplicas());
         partition.continueFrom(replica.state());
         serve(partition, replica.newest());
     }

@@ -332,7 +332,8 @@ public final class TestBroker implements AutoCloseable {
     /** Begins to take a replica to the next shard. */
     public void migrate(TopicIdPartition partition) {
         onShard(() -> {
-            host.migrations().begin(partition, (host.indexOf(partition.topicPartition()) + 1) % shards.size());
+            host.migrations().begin(partition,
+                    (host.indexOf(partition.topicPartition()) + 1) % shards.size());
             return true;
         });
     }

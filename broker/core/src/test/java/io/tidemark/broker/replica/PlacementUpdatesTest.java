@@ -171,9 +171,12 @@ class PlacementUpdatesTest {
         for (int number = 0; number <= SHARDS; number++)
             apply(Events.created(Events.partition(FIRST, number, SELF)));
         scheduler.runForMs(1_000, 100_000);
-        List<TopicPartition> pair = IntStream.rangeClosed(0, SHARDS).mapToObj(number -> new TopicPartition("orders", number))
-                .collect(Collectors.groupingBy(host::indexOf)).values().stream().filter(each -> each.size() == 2).findAny().orElseThrow();
-        new ShardBalancer(shards.getFirst(), scheduler.clock(), host, shard -> utilization[shard], 50).begin();
+        List<TopicPartition> pair = IntStream.rangeClosed(0, SHARDS)
+                .mapToObj(number -> new TopicPartition("orders", number))
+                .collect(Collectors.groupingBy(host::indexOf)).values().stream()
+                .filter(each -> each.size() == 2).findAny().orElseThrow();
+        new ShardBalancer(shards.getFirst(), scheduler.clock(), host, shard -> utilization[shard], 50)
+                .begin();
 
         for (int period = 0; period < 50; period++) {
             Arrays.fill(utilization, 0);
@@ -251,14 +254,18 @@ class PlacementUpdatesTest {
     }
 
     private void append(TopicPartition partition) {
-        ByteBuffer batch = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[10])).buffer();
-        onReplica(partition, replica -> replica.append(new ProduceRequest(batch, AppendOrigin.CLIENT, 1, 1_000, ProduceRequest.ANY_EPOCH,
-                result -> assertThat(result.error()).isEqualTo(Errors.NONE))));
+        ByteBuffer batch = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[10]))
+                .buffer();
+        onReplica(partition,
+                replica -> replica.append(
+                        new ProduceRequest(batch, AppendOrigin.CLIENT, 1, 1_000, ProduceRequest.ANY_EPOCH,
+                                result -> assertThat(result.error()).isEqualTo(Errors.NONE))));
     }
 
     private void onReplica(TopicPartition partition, Consumer<Partition> action) {
         shards.get(host.indexOf(partition)).run(() -> action.accept(
-                ((ShardReplicas.PartitionLookup.Hosted) host.of(partition).find(new TopicIdPartition(FIRST, partition))).partition()));
+                ((ShardReplicas.PartitionLookup.Hosted) host.of(partition)
+                        .find(new TopicIdPartition(FIRST, partition))).partition()));
     }
 
     private List<Errors> fetch(FetchSession session) {

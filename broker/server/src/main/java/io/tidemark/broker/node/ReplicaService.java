@@ -196,13 +196,15 @@ final class ReplicaService implements BrokerService {
     @Override
     public List<MetricSource> metrics() {
         List<MetricSource> sources = new ArrayList<>(List.of(new PartitionMetrics(host.shards(), readings),
-                new TopicMetrics(host.shards(), context.images()), this::addDirectories, this::addMigrations));
+                new TopicMetrics(host.shards(), context.images()), this::addDirectories,
+                this::addMigrations));
         remoteStorage.ifPresent(sources::add);
         return sources;
     }
 
     private void addMigrations(MetricPage page) {
-        page.counter("tidemark_shard_migrations_total", "Replicas that have gone from a busy shard to another one.")
+        page.counter("tidemark_shard_migrations_total",
+                "Replicas that have gone from a busy shard to another one.")
                 .add(host.migrations().count());
     }
 

@@ -45,7 +45,8 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
     }
 
     ClusterSeed withShards(int count) {
-        return new ClusterSeed(seed, brokers, partitions, replicas, minInsync, flushAll, count, chaosMs, ioDelayMs, lagMs, latency, lostOneIn, doubledOneIn, segmentMs, retentionBytes);
+        return new ClusterSeed(seed, brokers, partitions, replicas, minInsync, flushAll, count, chaosMs,
+                ioDelayMs, lagMs, latency, lostOneIn, doubledOneIn, segmentMs, retentionBytes);
     }
 
     /** In half of the seeds one broker has a single shard, and so needs a connection for each shard of a leader. */

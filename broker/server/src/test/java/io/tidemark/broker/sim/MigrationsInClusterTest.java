@@ -1,5 +1,7 @@
 package io.tidemark.broker.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.port.Shard;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
@@ -11,7 +13,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The cluster's invariants hold while replicas keep changing their shards. The campaign is {@code cluster}. */
 @ExtendWith(QuietLogging.class)
@@ -39,7 +40,8 @@ class MigrationsInClusterTest {
 
     private void run(Supplier<Workload> clients) {
         Seeds.forEach("cluster", SEEDS, 1_000, seed -> {
-            ClusterWorld world = new ClusterWorld(ClusterSeed.of(seed, 3).withShards(3), new SimulatedScheduler(seed), clients.get(), null);
+            ClusterWorld world = new ClusterWorld(ClusterSeed.of(seed, 3).withShards(3),
+                    new SimulatedScheduler(seed), clients.get(), null);
             migrateNowAndThen(world, world.scheduler.shard("migrations"), world.random.fork("migrations"));
             world.run();
             migrations += processes.stream().mapToLong(each -> each.replicas.migrations().count()).sum();
@@ -51,7 +53,8 @@ class MigrationsInClusterTest {
 
     private void migrateNowAndThen(ClusterWorld world, Shard timer, SeededRandomness random) {
         timer.schedule(random.nextInt(MAX_PAUSE_MS), () -> migrateNowAndThen(world, timer, random));
-        ClusterBroker.Incarnation process = world.broker(random.nextInt(world.brokers().size())).incarnation();
+        ClusterBroker.Incarnation process = world.broker(random.nextInt(world.brokers().size()))
+                .incarnation();
         if (process == null || world.partitions.isEmpty())
             return;
         TopicIdPartition partition = world.partitions.get(random.nextInt(world.partitions.size())).id();

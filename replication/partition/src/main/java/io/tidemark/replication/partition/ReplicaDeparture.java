@@ -49,7 +49,8 @@ public final class ReplicaDeparture {
     /** Returns whether it can leave soon if no more writes arrive. A mirror's copy stays with its fetcher. */
     public boolean isPossible() {
         PartitionRegistration registration = role.registration();
-        boolean isSteady = role.get() instanceof Leader leader ? leader.isSteady() : role.get() instanceof Follower;
+        boolean isSteady = role.get() instanceof Leader leader ? leader.isSteady()
+                : role.get() instanceof Follower;
         return isSteady && pins == 0 && registration != null && !registration.isReadOnly() && isLogFree();
     }
 
@@ -77,7 +78,8 @@ public final class ReplicaDeparture {
         if (!isReady())
             throw new IllegalStateException(local.id() + " is not ready to leave its shard");
         PartitionLog log = local.log();
-        DetachedReplica replica = new DetachedReplica(log, local.directory(), Objects.requireNonNull(role.registration()),
+        DetachedReplica replica = new DetachedReplica(log, local.directory(),
+                Objects.requireNonNull(role.registration()),
                 role.get() instanceof Leader leader ? leader.tiering().state() : null);
         jobs.stop(false, () -> hasDeparted = true);
         if (!hasDeparted)

@@ -99,7 +99,8 @@ public final class LeaderTier {
     public LeaderTier(ShardTier shared, TopicIdPartition partition, int leaderEpoch, long epochStartOffset,
             Replica replica) {
         this(shared, partition, new RemoteState(
-                new RemotePartition(shared.store(), shared.writer(), partition, leaderEpoch), null, epochStartOffset), replica);
+                new RemotePartition(shared.store(), shared.writer(), partition, leaderEpoch), null,
+                epochStartOffset), replica);
     }
 
     /** Continues after an instance that has ended while it {@linkplain #isIdle was idle}. */
@@ -116,7 +117,8 @@ public final class LeaderTier {
 
     /** Returns whether no step is running, due to be repeated, or awaited by a request. */
     public boolean isIdle() {
-        return !isWorking && problem == null && refusals == 0 && whenDeleted.isEmpty() && !cleaner.isRunning();
+        return !isWorking && problem == null && refusals == 0 && whenDeleted.isEmpty()
+                && !cleaner.isRunning();
     }
 
     public RemoteState state() {

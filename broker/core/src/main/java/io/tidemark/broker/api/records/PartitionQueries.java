@@ -73,7 +73,8 @@ final class PartitionQueries<Q, A> {
                         .forEach(each -> each.callback().accept(failed.apply(Errors.REQUEST_TIMED_OUT)))));
     }
 
-    private static <Q, T> void run(ReplicaHost replicas, ShardReplicas on, PendingQuery<Q, T> pending, Operation<Q, T> operation,
+    private static <Q, T> void run(ReplicaHost replicas, ShardReplicas on, PendingQuery<Q, T> pending,
+            Operation<Q, T> operation,
             Function<Errors, T> failed) {
         switch (on.find(pending.partition())) {
             case ShardReplicas.PartitionLookup.Hosted hosted ->

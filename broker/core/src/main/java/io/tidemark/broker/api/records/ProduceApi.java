@@ -88,7 +88,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         for (PartitionAppend append : state.openAppends()) {
             ReplicaMigration migration = replicas.migrations().of(append.openTarget());
             if (migration == null || !migration.defer(on -> append(on, List.of(append), request)))
-                byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()), _ -> new ArrayList<>()).add(append);
+                byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()),
+                        _ -> new ArrayList<>()).add(append);
         }
         byShard.forEach((on, writes) -> dispatch(on, writes, request));
     }

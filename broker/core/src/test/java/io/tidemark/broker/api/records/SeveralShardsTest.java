@@ -86,7 +86,8 @@ class SeveralShardsTest {
             short version = ApiKeys.PRODUCE.latestVersion(false);
             for (int first = 0; first < REQUESTS * BURST; first += BURST) {
                 for (int i = 0; i < BURST; i++) {
-                    writer.send(broker.frame(ApiKeys.PRODUCE, version, numbered(partition.topicId(), acks, first + i)));
+                    writer.send(broker.frame(ApiKeys.PRODUCE, version,
+                            numbered(partition.topicId(), acks, first + i)));
                     if (i % 3 == 0)
                         broker.migrate(partition);
                 }
@@ -94,7 +95,8 @@ class SeveralShardsTest {
                     next = readNumbered(broker, reader, partition, next);
                 for (int i = 0; i < BURST && acks != 0; i++) {
                     ProduceResponseData response = broker.receive(writer, ApiKeys.PRODUCE, version);
-                    assertThat(response.responses().iterator().next().partitionResponses().getFirst().baseOffset()).isEqualTo(first + i);
+                    assertThat(response.responses().iterator().next().partitionResponses().getFirst()
+                            .baseOffset()).isEqualTo(first + i);
                 }
             }
             assertThat(broker.host.migrations().count()).isGreaterThan(1);
@@ -103,11 +105,13 @@ class SeveralShardsTest {
 
     private static ApiMessage numbered(Uuid id, int acks, long number) {
         return TestRequests.produce(acks, TestRequests.to("t", id, TestRequests.part(0,
-                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(ByteBuffer.allocate(Long.BYTES).putLong(number).array())))));
+                MemoryRecords.withRecords(Compression.NONE,
+                        new SimpleRecord(ByteBuffer.allocate(Long.BYTES).putLong(number).array())))));
     }
 
     /** Fetches during a migration, and returns the next offset. */
-    private static long readNumbered(TestBroker broker, RawClient reader, TopicIdPartition partition, long offset) throws Exception {
+    private static long readNumbered(TestBroker broker, RawClient reader, TopicIdPartition partition,
+            long offset) throws Exception {
         short version = ApiKeys.FETCH.latestVersion(false);
         FetchRequestData request = fetch(partition.topicId()).setMinBytes(1 << 20).setMaxWaitMs(5);
         request.topics().getFirst().partitions().getFirst().setFetchOffset(offset);

@@ -22,7 +22,8 @@ public final class ThreadKeys {
             .between(1, MAX_SHARDS).served().own()
             .doc("The event loops that serve a broker's connections and partitions. They do the work of Kafka's "
                     + "network and request threads. The number may differ between nodes and between starts.");
-    public static final ConfigKey<Integer> SHARD_BALANCE_THRESHOLD_PERCENT = TABLE.count("shard.balance.threshold.percent", 50)
+    public static final ConfigKey<Integer> SHARD_BALANCE_THRESHOLD_PERCENT = TABLE
+            .count("shard.balance.threshold.percent", 50)
             .between(0, 100).served().own()
             .doc("A shard that uses more than this percentage of a core gives replicas to one that is much less busy. "
                     + "With 100, each replica keeps its shard until the broker restarts.");

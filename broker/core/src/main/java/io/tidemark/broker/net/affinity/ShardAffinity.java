@@ -1,5 +1,6 @@
 package io.tidemark.broker.net.affinity;
 
+import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;
@@ -15,8 +16,12 @@ public final class ShardAffinity {
     static final int DECIDING_VOTES = 16;
     /** The shortest time between two moves. */
     static final long MIN_STAY_MS = 1_000;
-    /** The same after a retreat: the overloaded shard may look idle only because the connection has left. */
-    static final long RETREAT_MS = 60_000;
+    /**
+     * The same after a retreat: the overloaded shard may look idle only because the connection has left. It doubles with
+     * each retreat. The first one is short, since a replica's migration may relieve that shard meanwhile.
+     */
+    static final int FIRST_RETREAT_MS = 7_500;
+    static final int MAX_RETREAT_MS = 60_000;
     private static final int MAX_LEAD = 2 * DECIDING_VOTES;
 
     private final EventLoopShard firstHost;
@@ -26,6 +31,7 @@ public final class ShardAffinity {
     private Shard favourite;
     private int lead;
     private int votes;
+    private int retreats;
     private long stayUntilMs = Long.MIN_VALUE;
 
     public ShardAffinity(EventLoopShard firstHost, MovePolicy policy, Clock clock) {
@@ -58,7 +64,7 @@ public final class ShardAffinity {
     }
 
     public void onMoved(EventLoopShard newHost) {
-        stayUntilMs = clock.monotonicMs() + (policy.isOverloaded(host, newHost) ? RETREAT_MS : MIN_STAY_MS);
+        stayUntilMs = clock.monotonicMs() + (policy.isOverloaded(host, newHost) ? Backoff.doubledMs(FIRST_RETREAT_MS, MAX_RETREAT_MS, retreats++) : MIN_STAY_MS);
         host = newHost;
     }
 }

@@ -82,16 +82,19 @@ class ShardAffinityTest {
     }
 
     @Test
-    void aConnectionLeavesAnOverloadedShardAndStaysAway() {
+    void aConnectionLeavesAnOverloadedShardAndStaysAwayEverLonger() {
         VotingConnection client = new VotingConnection().use(1);
-        utilization[1] = 0.95;
-        scheduler.runForMs(ShardAffinity.MIN_STAY_MS, 1);
-        assertThat(client.use(1).moves).containsExactly(1, 0);
+        for (long awayMs : List.of(ShardAffinity.FIRST_RETREAT_MS, 15_000, 30_000, 60_000, ShardAffinity.MAX_RETREAT_MS)) {
+            client.moves.clear();
+            utilization[1] = 0.95;
+            scheduler.runForMs(ShardAffinity.MIN_STAY_MS, 1);
+            assertThat(client.use(1).moves).containsExactly(0);
 
-        utilization[1] = 0.3;
-        scheduler.runForMs(ShardAffinity.RETREAT_MS - 1, 1);
-        assertThat(client.use(1).moves).containsExactly(1, 0);
-        scheduler.runForMs(1, 1);
-        assertThat(client.use(1).moves).containsExactly(1, 0, 1);
+            utilization[1] = 0.3;
+            scheduler.runForMs(awayMs - 1, 1);
+            assertThat(client.use(1).moves).containsExactly(0);
+            scheduler.runForMs(1, 1);
+            assertThat(client.use(1).moves).containsExactly(0, 1);
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.NoSuchProviderException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
@@ -91,6 +92,8 @@ public final class ListenerTls {
     private TlsContexts contexts(TlsSettings settings, SslEngineFactory loaded) throws IOException {
         try {
             return TlsContexts.of(settings, loaded.keystore(), loaded.truststore(), peers);
+        } catch (NoSuchProviderException e) {
+            throw new IOException("Failed to use the ssl.provider of the listener %s: %s.".formatted(settings.listener(), e.getMessage()), e);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw unusable(settings, e);
         }

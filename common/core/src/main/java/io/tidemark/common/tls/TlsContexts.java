@@ -9,10 +9,12 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.NoSuchProviderException;
 import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.Security;
 import java.util.List;
+import java.util.Locale;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -58,13 +60,14 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
             ListenerPeers peers)
             throws GeneralSecurityException, SSLException {
         StoreCertificates certificates = StoreCertificates.of(keys, trusted);
-        boolean needsJava = needsJava(settings, certificates, peers);
+        String reasonForJava = reasonForJava(settings, certificates, peers);
+        boolean needsJava = reasonForJava != null;
         // BoringSSL cannot check P-521 and Ed25519 keys. The keys of clients are not known in advance; those of other
         // nodes are taken to be like this node's.
         boolean checksClients = peers != ListenerPeers.NODES && settings.clientAuth() != ClientAuth.NONE;
         boolean isBoringSslChosen = isBoringSslChosen(settings);
         if (isBoringSslChosen)
-            requireBoringSsl(settings, needsJava, checksClients);
+            requireBoringSsl(settings, reasonForJava, checksClients);
         boolean acceptsWithJava = needsJava || (checksClients && !isBoringSslChosen);
         SslProvider inbound = acceptsWithJava ? SslProvider.JDK : SslProvider.OPENSSL;
         SslProvider outbound = needsJava ? SslProvider.JDK : SslProvider.OPENSSL;
@@ -86,17 +89,13 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
     }
 
     /** Fails if BoringSSL would ignore a setting, or accept a client that Java's engine can be told to refuse. */
-    private static void requireBoringSsl(TlsSettings settings, boolean needsJava, boolean checksClients)
+    private static void requireBoringSsl(TlsSettings settings, @Nullable String reasonForJava, boolean checksClients)
             throws GeneralSecurityException {
-        if (needsJava)
-            throw new GeneralSecurityException(
-                    "ssl.provider=BoringSSL needs its native library, and does not work with"
-                            + " ssl.cipher.suites, ssl.secure.random.implementation, disabled suites of TLS 1.3, or P-521 and"
-                            + " Ed25519 keys; remove ssl.provider");
+        if (reasonForJava != null)
+            throw new NoSuchProviderException("BoringSSL does not work, since " + reasonForJava + "; remove ssl.provider");
         if (checksClients && !protocols(settings, enabledInJava()).equals(List.of("TLSv1.3")))
-            throw new GeneralSecurityException(
-                    "with ssl.provider=BoringSSL, clients of TLS 1.2 could sign with SHA-1;"
-                            + " set ssl.enabled.protocols=TLSv1.3, or remove ssl.provider");
+            throw new NoSuchProviderException("BoringSSL would let clients of TLS 1.2 sign with SHA-1; set listener.name."
+                    + settings.listener().toLowerCase(Locale.ROOT) + ".ssl.enabled.protocols=TLSv1.3, or remove ssl.provider");
     }
 
     private static String javaProvider(TlsSettings settings) {
@@ -104,19 +103,24 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
     }
 
     /**
-     * Whether a setting or a key needs Java's engine instead of the faster BoringSSL. (BoringSSL cannot restrict the
+     * Returns why Java's engine is needed instead of the faster BoringSSL, or null. (BoringSSL cannot restrict the
      * cipher suites of TLS 1.3.)
      */
-    private static boolean needsJava(TlsSettings settings, StoreCertificates certificates,
+    private static @Nullable String reasonForJava(TlsSettings settings, StoreCertificates certificates,
             ListenerPeers peers) throws GeneralSecurityException {
-        return !HAS_BORINGSSL
-                || !List.of(enabledInJava().getCipherSuites()).containsAll(BORINGSSL_TLS_13_SUITES)
-                || !javaProvider(settings).isEmpty()
-                || !settings.text(SslConfigs.SSL_SECURE_RANDOM_IMPLEMENTATION_CONFIG).isEmpty()
-                || !settings.list(SslConfigs.SSL_CIPHER_SUITES_CONFIG).isEmpty()
-                || !StoreCertificates.suitBoringSsl(certificates.own())
-                || (peers != ListenerPeers.CLIENTS
-                        && !StoreCertificates.suitBoringSsl(certificates.trusted()));
+        if (!HAS_BORINGSSL)
+            return "its native library does not load";
+        if (!List.of(enabledInJava().getCipherSuites()).containsAll(BORINGSSL_TLS_13_SUITES))
+            return "jdk.tls.disabledAlgorithms disables a cipher suite of TLS 1.3";
+        if (!javaProvider(settings).isEmpty())
+            return "ssl.provider names another provider";
+        if (!settings.text(SslConfigs.SSL_SECURE_RANDOM_IMPLEMENTATION_CONFIG).isEmpty())
+            return "ssl.secure.random.implementation is set";
+        if (!settings.list(SslConfigs.SSL_CIPHER_SUITES_CONFIG).isEmpty())
+            return "ssl.cipher.suites is set";
+        boolean doKeysSuit = StoreCertificates.suitBoringSsl(certificates.own())
+                && (peers == ListenerPeers.CLIENTS || StoreCertificates.suitBoringSsl(certificates.trusted()));
+        return doKeysSuit ? null : "a certificate in the stores has another key than RSA, P-256 or P-384";
     }
 
     /** Whether a node with these contexts can check the certificate of a node with those. */

@@ -41,7 +41,10 @@ public record TlsFailure(String cause, String remedy) {
     }
 
     private static final List<KnownMessage> MESSAGES = List.of(
-            new KnownMessage("did_not_return_a_certificate|empty client certificate chain",
+            new KnownMessage("did_not_return_a_certificate",
+                    "the client has no certificate from a CA that this node trusts, or its key is not RSA, P-256 or P-384",
+                    "give it one in its ssl.keystore, add its CA to this node's ssl.truststore, or set ssl.provider=SunJSSE for other keys"),
+            new KnownMessage("empty client certificate chain",
                     "the client has no certificate from a CA that this node trusts",
                     "give it one in its ssl.keystore, or add its CA to this node's ssl.truststore"),
             new KnownMessage("alert.*(certificate|unknown_ca)", "the peer rejects this node's certificate",

@@ -20,6 +20,9 @@ public final class KnownFeatures {
     /** The level of {@link #METADATA_VERSION} from which there are mirrors. */
     public static final int WITH_MIRRORS = 3;
 
+    /** The level of {@link #METADATA_VERSION} from which deleted topics are kept until they are purged. */
+    public static final int WITH_DELETED_TOPICS = 4;
+
     /**
      * The feature that determines how clients end transactions (KIP-890); from level 2 on each ends with a new producer
      * epoch.
@@ -39,11 +42,11 @@ public final class KnownFeatures {
     public static final String SHARE_VERSION = "share.version";
 
     /** The levels of a new cluster. */
-    public static final Map<String, Integer> OF_NEW_CLUSTERS = Map.of(METADATA_VERSION, 3,
+    public static final Map<String, Integer> OF_NEW_CLUSTERS = Map.of(METADATA_VERSION, 4,
             TRANSACTION_VERSION, 2, GROUP_VERSION, 1, STREAMS_VERSION, 1, SHARE_VERSION, 2);
 
     /** All supported features. */
-    public static final List<SupportedFeature> ALL = List.of(feature(METADATA_VERSION, 1, 3),
+    public static final List<SupportedFeature> ALL = List.of(feature(METADATA_VERSION, 1, 4),
             feature(TRANSACTION_VERSION, 0, 2), feature(GROUP_VERSION, 0, 1), feature(STREAMS_VERSION, 0, 1),
             feature(SHARE_VERSION, 0, 2));
 

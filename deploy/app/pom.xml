@@ -102,6 +102,13 @@
       <dependencies>
         <dependency>
           <groupId>io.tidemark</groupId>
+          <artifactId>tidemark-common</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.tidemark</groupId>
           <artifactId>tidemark-sim</artifactId>
           <version>${project.version}</version>
           <scope>test</scope>

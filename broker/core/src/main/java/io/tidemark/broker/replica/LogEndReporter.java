@@ -101,7 +101,7 @@ public final class LogEndReporter {
                 .setTopicIdHigh(partition.topicId().getMostSignificantBits())
                 .setTopicIdLow(partition.topicId().getLeastSignificantBits())
                 .setPartition(partition.partition()).setLeaderEpoch(leaderEpoch)
-                .setEndOffset(log.logEndOffset())
+                .setEndOffset(log.logEndOffset()).setHighWatermark(log.highWatermark())
                 .setFlushesEveryRecord(log.config().flushing().messages() == 1);
         LeaderEpochs epochs = log.copyOfEpochs();
         long next = end.getEndOffset();

@@ -12,7 +12,9 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.replication.log.LogConfig;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
@@ -33,7 +35,9 @@ public final class TopicSettings {
     public TopicSettings(NodeConfig node, ClusterImage image) {
         this.image = image;
         Map<String, String> ofBroker = image.configs().of(ConfigResource.broker(node.nodeId())).values();
-        Map<String, String> ofAll = image.configs().of(ConfigResource.CLUSTER_DEFAULT).values();
+        Map<String, String> ofAll = new HashMap<>(
+                image.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
+        ofAll.remove(QuorumRecovery.UNCONFIRMED_CONFIG); // it is no key, and would be reported as unknown
         broker = new DynamicBrokerConfig(node, ofBroker, ofAll);
         defaults = new TopicDefaults(node, ofBroker, ofAll);
     }
@@ -56,7 +60,7 @@ public final class TopicSettings {
 
     /** Converts a topic's configuration to that of a partition's log. */
     LogConfig logConfig(TopicConfig topic) {
-        return new LogConfig(
+        LogConfig config = new LogConfig(
                 new LogConfig.Rolling(topic.get(TopicKeys.SEGMENT_BYTES), segmentMs(topic),
                         topic.get(TopicKeys.SEGMENT_JITTER_MS), topic.get(TopicKeys.SEGMENT_INDEX_BYTES),
                         topic.get(TopicKeys.INDEX_INTERVAL_BYTES)),
@@ -68,6 +72,7 @@ public final class TopicSettings {
                         topic.get(TopicKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS), recordRules(topic)),
                 broker.currentValue(LogKeys.PRODUCER_ID_EXPIRATION_MS),
                 topic.get(TopicKeys.FILE_DELETE_DELAY_MS));
+        return QuorumRecovery.isUnconfirmed(image) ? config.withoutDeletions() : config;
     }
 
     /** Without the {@code delete} policy only compaction shrinks the log. */

@@ -12,8 +12,10 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.log.LogConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,23 @@ class TopicSettingsTest {
         TopicSettings settings = new TopicSettings(node,
                 ClusterImage.EMPTY.replay(List.of(records), records.length).after());
         return settings.logConfig(settings.of("t"));
+    }
+
+    @Test
+    void unconfirmedMetadataDeletesNoRecords() throws Exception {
+        List<MetadataRecord> records = new ArrayList<>(Events.recovered(1));
+        records.add(Events.topic(new Uuid(1, 1), "t"));
+        records.add(Events.config(ConfigResourceType.TOPIC, "t", Map.of("cleanup.policy", "compact,delete",
+                "retention.bytes", "1", "remote.log.delete.on.disable", "true")));
+
+        LogConfig config = logConfig(records.toArray(MetadataRecord[]::new));
+
+        assertThat(List.of(config.retention(), config.tiering().local()))
+                .containsOnly(LogConfig.Retention.FOR_EVER);
+        assertThat(config.tiering().isDeletedWhenOff()).isFalse();
+        assertThat(config.compaction().isOn()).as("gaps are still no damage").isTrue();
+        assertThat(List.of(config.compaction().minLagMs(), config.compaction().deleteRetentionMs()))
+                .containsOnly(Long.MAX_VALUE);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.group.state.StoredGroup;
 import io.tidemark.broker.group.streams.StreamsGroups;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.port.Randomness;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,8 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
         streams = new StreamsGroups(metadata, classic, budgets);
         shares = new ShareGroups(metadata, classic, states, budgets);
         offsets = new Offsets(settings, new MembersOfAllKinds(classic, consumers, streams), budgets,
-                topicId -> metadata.get().mirrors().isReadOnly(topicId));
+                topicId -> metadata.get().mirrors().isReadOnly(topicId),
+                () -> QuorumRecovery.isUnconfirmed(metadata.get()));
     }
 
     public ClassicGroups classic() {

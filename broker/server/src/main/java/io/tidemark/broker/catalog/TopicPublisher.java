@@ -3,6 +3,7 @@ package io.tidemark.broker.catalog;
 import io.tidemark.broker.replica.TopicSettings;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.JsonObject;
@@ -32,7 +33,8 @@ final class TopicPublisher {
             boolean usesStore = settings.of(topic.name()).get(TopicKeys.REMOTE_STORAGE_ENABLE);
             if (usesStore)
                 inUse.add(topic.id().toString());
-            if (usesStore || descriptions.isListed(topic.id()))
+            // After a recovery of the quorum, the stored description may be newer than the image.
+            if (descriptions.isListed(topic.id()) ? !QuorumRecovery.isUnconfirmed(image) : usesStore)
                 publish(CatalogTopic.of(topic, image, settings.of(topic.name())));
         }
         beat(new CatalogHeartbeat(JsonObject.FORMAT, image.clusterId(), nowMs, intervalMs, inUse));

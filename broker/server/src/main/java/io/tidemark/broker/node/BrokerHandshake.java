@@ -1,9 +1,11 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Handshake;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the broker's hello to controllers, and checks theirs. Safe on any thread. */
@@ -13,12 +15,20 @@ final class BrokerHandshake implements Handshake {
     /** Empty until the cluster id is known. */
     private volatile String clusterId = "";
 
+    /** The latest recovery of the quorum that this broker knows. */
+    private final AtomicLong recoveryId = new AtomicLong(QuorumRecovery.NONE);
+
     BrokerHandshake(int nodeId) {
         this.nodeId = nodeId;
     }
 
     void clusterId(String known) {
         clusterId = known;
+    }
+
+    /** From now on, rejects the controllers from before this recovery. */
+    void onRecovery(long id) {
+        recoveryId.accumulateAndGet(id, Math::max);
     }
 
     @Override
@@ -32,8 +42,13 @@ final class BrokerHandshake implements Handshake {
             return peer + " rejected this broker: " + response.getRefusal();
         String ours = clusterId;
         String theirs = response.getClusterId();
-        return ours.isEmpty() || theirs.isEmpty() || ours.equals(theirs) ? null
-                : "the controller at " + peer + " belongs to cluster " + theirs + ", and this broker to "
-                        + ours;
+        if (theirs.isEmpty())
+            return null;
+        if (!ours.isEmpty() && !ours.equals(theirs))
+            return "the controller at " + peer + " belongs to cluster " + theirs + ", and this broker to "
+                    + ours;
+        return response.getRecoveryId() >= recoveryId.get() ? null
+                : "the controller at " + peer + " belongs to a former quorum, which recovery " + recoveryId
+                        + " has replaced";
     }
 }

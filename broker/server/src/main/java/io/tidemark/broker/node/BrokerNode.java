@@ -14,6 +14,7 @@ import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.placement.ShardPlacement;
+import io.tidemark.broker.recovery.RecoveryFiles;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.ConfigException;
@@ -24,6 +25,7 @@ import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.EventLoopShard;
@@ -177,6 +179,7 @@ final class BrokerNode {
      */
     void serve(Supplier<Optional<String>> controllerStart)
             throws IOException, NodeStartException, InterruptedException {
+        handshake.onRecovery(RecoveryFiles.recoveryId(environment.disk(), config.logDirs()));
         findVoters();
         String clusterId = clusterId();
         handshake.clusterId(clusterId);
@@ -274,6 +277,7 @@ final class BrokerNode {
         // not exist, and perhaps that no other broker does.
         if (isStopping && self != null && self.isFenced())
             return;
+        handshake.onRecovery(QuorumRecovery.id(delta.after()));
         Objects.requireNonNull(services).onDelta(delta);
         Objects.requireNonNull(stalls).onDelta(delta);
         // Last, since the broker begins to serve once its own image shows it unfenced.

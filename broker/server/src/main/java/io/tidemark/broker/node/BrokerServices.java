@@ -18,6 +18,8 @@ import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.broker.produce.ValidationThreads;
+import io.tidemark.broker.recovery.MetadataCopy;
+import io.tidemark.broker.recovery.RecoveryStatus;
 import io.tidemark.broker.registry.RegistryService;
 import io.tidemark.broker.search.SearchService;
 import io.tidemark.broker.service.BrokerContext;
@@ -35,11 +37,14 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.FaultHandler;
+import io.tidemark.replication.directory.LogDirectory;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The list of the broker's services. Created and closed by the thread that runs the node. */
@@ -86,6 +91,7 @@ final class BrokerServices {
                 new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()),
                 slowDisks);
         services.addAll(recoverySettings());
+        services.addAll(quorumRecovery());
         Collections.addAll(services, status, quotas,
                 new ThrottleStatus(quotas.requests(), network.addressQuotas()),
                 new DiskService(context, replicas.host()),
@@ -107,6 +113,14 @@ final class BrokerServices {
         return StoredRecoverySetting.all(context.config(), context.environment().disk(),
                 context.metadataShard(),
                 context.io(), () -> context.images().settings().broker());
+    }
+
+    private List<BrokerService> quorumRecovery() {
+        Supplier<List<Path>> online = () -> context.store().directories().stream()
+                .filter(each -> each.failure() == null).map(LogDirectory::path).toList();
+        return List.of(new RecoveryStatus(context.images(), context.store()),
+                new MetadataCopy(context.config().nodeId(), context.environment().disk(), online,
+                        context.metadataShard(), context.io()));
     }
 
     private BrokerContext brokerContext() {

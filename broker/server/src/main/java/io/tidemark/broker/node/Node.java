@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.recovery.RecoveryFiles;
 import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
@@ -67,6 +68,7 @@ public final class Node {
                 Stream.concat(config.logDirs().stream(), Stream.of(config.metadataLogDir())).toList());
         if (foreign.isPresent())
             throw new NodeStartException(foreign.get(), null);
+        requireNoRecovery();
         monitoring.begin(config, environment.clock());
         awaitListenerHosts();
         BrokerNode newBroker = null;
@@ -89,6 +91,15 @@ public final class Node {
         monitoring.onServing();
         return "Node %d serves %s".formatted(config.nodeId(),
                 newBroker == null ? controllers() : newBroker.addresses());
+    }
+
+    /** The other nodes rely on this one's report, so its logs must not change. */
+    private void requireNoRecovery() throws NodeStartException {
+        if (RecoveryFiles.isUnderWay(environment.disk(), config.metadataLogDir()))
+            throw new NodeStartException(
+                    "A recovery of the quorum is not complete on this node: complete it with"
+                            + " 'tidemark quorum recover', or cancel it with that command's --undo.",
+                    null);
     }
 
     /** A container's name may appear in the DNS only after its process has started. */

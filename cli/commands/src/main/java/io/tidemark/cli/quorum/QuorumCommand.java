@@ -7,10 +7,11 @@ import org.apache.kafka.common.errors.TimeoutException;
 import picocli.CommandLine.Command;
 
 /** The parent of the commands about the controllers. */
-@Command(name = "quorum", description = "Shows the controller quorum, and adds and removes voters.", subcommands = {
-    DescribeQuorumCommand.class, AddVoterCommand.class, RemoveVoterCommand.class}, footer = {"", "Example:",
+@Command(name = "quorum", description = "Shows the controller quorum, adds and removes voters, and recovers it.", subcommands = {
+    DescribeQuorumCommand.class, AddVoterCommand.class, RemoveVoterCommand.class,
+    ConfirmRecoveryCommand.class}, footer = {"", "Example:",
         "  tidemark quorum describe"})
-public final class QuorumCommand extends CommandGroup {
+public class QuorumCommand extends CommandGroup {
     /** Reads the state from the active controller. */
     static QuorumState read(ClusterClient client) throws CommandException {
         try {
@@ -19,7 +20,7 @@ public final class QuorumCommand extends CommandGroup {
             if (e.getCause() instanceof TimeoutException)
                 throw new CommandException(
                         "No controller is active, so most voters are stopped or cannot reach each "
-                                + "other; start them, and look at their logs",
+                                + "other; start them, and look at their logs. If their disks are lost, see 'tidemark quorum recover'",
                         e.getCause());
             throw e;
         }

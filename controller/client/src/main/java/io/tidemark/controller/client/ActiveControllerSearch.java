@@ -1,6 +1,7 @@
 package io.tidemark.controller.client;
 
 import com.google.protobuf.Message;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
@@ -15,6 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the active controller: sends hellos to all voters in parallel, round after round, until it is stopped. A voter
@@ -32,6 +35,11 @@ final class ActiveControllerSearch {
 
     /** How long to wait for a voter's response, in milliseconds. */
     static final int ANSWER_TIMEOUT_MS = 400;
+
+    /** The number of rounds between two log lines; the first one comes before a registration times out. */
+    private static final int ROUNDS_PER_LINE = 2 * QUICK_ROUNDS;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveControllerSearch.class);
 
     /** Identifies the node to the voters, and handles their responses. */
     interface VoterHandshake {
@@ -115,7 +123,9 @@ final class ActiveControllerSearch {
         }
         if (rounds >= QUICK_ROUNDS)
             servers.forEach(server -> askForVoters(server, hello));
-        rounds++;
+        if (++rounds % ROUNDS_PER_LINE == 0)
+            LOG.info("Still no active controller, which needs a majority of the voters; {}. {}", lastError,
+                    QuorumRecovery.ADVICE);
         int pauseMs = rounds <= QUICK_ROUNDS ? ROUND_MS + randomness.nextInt(ROUND_MS / 2) : backoff.nextMs();
         nextRound = shard.schedule(pauseMs, this::round);
     }

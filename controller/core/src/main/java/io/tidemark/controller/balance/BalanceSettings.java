@@ -5,6 +5,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.BalanceKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,9 @@ record BalanceSettings(boolean isEnabled, long intervalNanos, long maxBytesPerSe
     static BalanceSettings of(NodeConfig file, ClusterImage image) {
         DynamicBrokerConfig config = new DynamicBrokerConfig(file, Map.of(),
                 image.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
-        return new BalanceSettings(config.currentValue(BalanceKeys.AUTO_REPLICA_REBALANCE_ENABLE),
+        return new BalanceSettings(
+                config.currentValue(BalanceKeys.AUTO_REPLICA_REBALANCE_ENABLE)
+                        && !QuorumRecovery.isUnconfirmed(image),
                 TimeUnit.SECONDS.toNanos(
                         config.currentValue(BalanceKeys.REPLICA_IMBALANCE_CHECK_INTERVAL_SECONDS)),
                 config.currentValue(BalanceKeys.REPLICA_REBALANCE_MAX_BYTES_PER_SECOND),

@@ -42,4 +42,7 @@ public interface ReportedLogEnds {
      * @return false if the wait is over
      */
     boolean await(Election election);
+
+    /** Postpones an election without a limit: it is decided again when a report arrives. */
+    default void awaitAll(Election election) {}
 }

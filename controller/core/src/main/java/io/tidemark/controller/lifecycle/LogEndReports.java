@@ -125,6 +125,17 @@ public final class LogEndReports implements ReportedLogEnds {
         return clock.monotonicNanos() - ballot.deadlineNanos < 0;
     }
 
+    @Override
+    public void awaitAll(Election election) {
+        if (!isWaiting)
+            LOG.info(
+                    "Waiting for the log ends of all replicas of partition {} of topic {}, and possibly of others,"
+                            + " since the quorum was recovered",
+                    election.partition(), election.topicId());
+        isWaiting = true;
+        ballot(election).isAwaited = true;
+    }
+
     private void scheduleCheck() {
         if (!isCheckScheduled)
             shard.schedule(CHECK_INTERVAL_MS, this::check);

@@ -2,6 +2,8 @@ package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.FeatureLevelChanged;
 import io.tidemark.common.metadata.record.Listener;
@@ -25,6 +27,9 @@ final class RegistrationRules {
     /** Directory ids below this one are reserved by Kafka, for instance for none, lost and unknown. */
     private static final long RESERVED_DIRECTORIES = 100;
 
+    /** Releases that support this level of the metadata support recoveries, whatever the cluster's level is. */
+    private static final int LEVEL_OF_RECOVERY = 4;
+
     private final ClusterImage image;
     private final BrokerRegistrationRequestData request;
 
@@ -39,7 +44,8 @@ final class RegistrationRules {
      */
     static Optional<Refusal> refusal(ClusterImage image, BrokerRegistrationRequestData request) {
         RegistrationRules rules = new RegistrationRules(image, request);
-        return rules.identity().or(rules::listeners).or(rules::logDirectories).or(rules::features);
+        return rules.identity().or(rules::listeners).or(rules::logDirectories).or(rules::features)
+                .or(rules::recovery);
     }
 
     /** Returns the event of a valid registration, without its epoch. */
@@ -144,6 +150,16 @@ final class RegistrationRules {
                                 + ", and it supports " + (known == null ? "none" : min + " to " + max)
                                 + ": it runs an incompatible version of Tidemark.");
         }
+        return Optional.empty();
+    }
+
+    /** A broker of an earlier release would apply the retention of unconfirmed metadata. */
+    private Optional<Refusal> recovery() {
+        BrokerRegistrationRequestData.Feature known = request.features().find(KnownFeatures.METADATA_VERSION);
+        if (QuorumRecovery.isUnconfirmed(image)
+                && (known == null || known.maxSupportedVersion() < LEVEL_OF_RECOVERY))
+            return refused(Errors.UNSUPPORTED_VERSION,
+                    "the quorum was recovered, which its release does not support: upgrade it.");
         return Optional.empty();
     }
 

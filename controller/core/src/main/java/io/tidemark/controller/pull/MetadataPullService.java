@@ -2,6 +2,7 @@ package io.tidemark.controller.pull;
 
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Shard;
@@ -220,6 +221,11 @@ public final class MetadataPullService {
                     ("node %d has metadata up to offset %d, but only %d are committed here: it belongs to"
                             + " another cluster, or this one has lost metadata").formatted(
                                     request.getNodeId(), request.getEndOffset(), image.endOffset()));
+        // It would delete the logs of all partitions that the recovered metadata lacks.
+        if (request.getEndOffset() > 0 && request.getEndOffset() < QuorumRecovery.id(image))
+            return refused(connection,
+                    "node %d has metadata from before the recovery of the quorum: restart it"
+                            .formatted(request.getNodeId()));
         tracker.onPull(request.getNodeId(), request.getEndOffset(), image.endOffset());
         propagation.onPull(request.getNodeId(), request.getEndOffset(), image);
         clocks.onPull(request.getNodeId(), request.getWallClockMs());

@@ -3,6 +3,7 @@ package io.tidemark.controller.pull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.controller.call.CallStatus;
@@ -153,6 +154,16 @@ class SnapshotPullsTest {
             assertThat(harness.pull(small(0).setNodeId(node)).last().hasSnapshot()).isTrue();
             harness.pull(small(log.endOffset()).setNodeId(node));
         }
+    }
+
+    @Test
+    void aBrokerThatHasRunSinceBeforeARecoveryGetsNoMetadata() {
+        harness.activate();
+        harness.shard.run(() -> harness.service
+                .onSnapshot(ClusterImage.EMPTY.replay(Events.recovered(1_000), 1_000).after()));
+
+        assertThat(harness.pull(PullHarness.request(999)).last().getStatus()).isEqualTo(CallStatus.REFUSED);
+        assertThat(harness.pull(PullHarness.request(0)).last().getSnapshot().getEndOffset()).isEqualTo(1_000);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.tidemark.controller.identity;
 
 import com.google.protobuf.Message;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.ControllerCalls;
@@ -111,8 +112,9 @@ public final class AdmissionRound {
         if (rounds % ROUNDS_PER_LINE == 1)
             LOG.info(
                     "This controller has no metadata log yet, and is contacting the other voters before it"
-                            + " joins the quorum; configured: {}, discovered: {}, responded: {}; errors: {}",
-                    voters, helloVoters.addresses().keySet(), answers.keySet(), errors);
+                            + " joins the quorum; configured: {}, discovered: {}, responded: {}; errors: {}{}",
+                    voters, helloVoters.addresses().keySet(), answers.keySet(), errors,
+                    rounds == 1 ? "" : ". " + QuorumRecovery.ADVICE);
         shard.schedule(ROUND_MS, this::begin);
     }
 }

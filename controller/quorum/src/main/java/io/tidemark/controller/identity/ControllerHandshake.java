@@ -40,6 +40,7 @@ public final class ControllerHandshake implements Handshake {
     public HelloRequest hello() {
         return HelloRequest.newBuilder().setClusterId(self.clusterId()).setNodeId(self.nodeId())
                 .setDirectoryId(DirectoryIds.of(self.directoryId())).setAdoptionId(self.adoptionId())
+                .setRecoveryId(self.recoveryId())
                 .addAllFeatures(KnownControllers.toRanges(KnownFeatures.OF_CONTROLLERS))
                 .setMetadataEndOffset(committed.get().endOffset()).build();
     }
@@ -77,6 +78,8 @@ public final class ControllerHandshake implements Handshake {
         if (other.isEmpty() || self.clusterId().isEmpty() || other.equals(self.clusterId()))
             return HelloHandler
                     .missingLevel(response.getNodeId(), response.getFeaturesList(), committed.get())
+                    .or(() -> HelloHandler.otherQuorum(self, response.getNodeId(), other,
+                            response.getRecoveryId()))
                     .orElse(validateDirectory(response));
         return ("Controller %d at %s belongs to cluster %s, but this one to cluster %s: correct"
                 + " controller.quorum.voters.")

@@ -55,6 +55,11 @@ public final class ControllerIdentity {
         return file.clusterId();
     }
 
+    /** As {@link VoterFile#recoveryId}. */
+    long recoveryId() {
+        return file.recoveryId();
+    }
+
     /** As {@link VoterFile#adoptionId}. */
     String adoptionId() {
         return file.adoptionId();
@@ -77,14 +82,14 @@ public final class ControllerIdentity {
     }
 
     /** Called with the cluster id of the committed log; empty if the log has none yet. */
-    public void onClusterId(String clusterId) {
+    public void onClusterId(String clusterId, long recoveryId) {
         VoterFile known = file;
         if (clusterId.isEmpty() || clusterId.equals(known.clusterId()))
             return;
         if (!known.clusterId().isEmpty())
             throw faults.handleFault("The metadata log in " + directory + " belongs to cluster " + clusterId
                     + ", but the directory belongs to cluster " + known.clusterId(), null);
-        VoterFile updated = known.of(clusterId);
+        VoterFile updated = known.of(clusterId, recoveryId);
         file = updated;
         try {
             pool.execute(() -> write(updated));

@@ -48,7 +48,7 @@ public final class HelloHandler {
                 .setClusterId(self.clusterId()).setNodeId(self.nodeId())
                 .setDirectoryId(DirectoryIds.of(self.directoryId()))
                 .setKnownDirectoryId(DirectoryIds.of(known)).setActiveController(active)
-                .setMetadataEndOffset(committed.endOffset())
+                .setMetadataEndOffset(committed.endOffset()).setRecoveryId(self.recoveryId())
                 .addAllFeatures(KnownControllers.toRanges(KnownFeatures.OF_CONTROLLERS));
         if (refusal.isEmpty())
             voters(committed).forEach(each -> response.addVoters(VoterAddress.newBuilder()
@@ -78,6 +78,10 @@ public final class HelloHandler {
         Uuid directory = DirectoryIds.toUuid(hello.getDirectoryId());
         if (directory.equals(Uuid.ZERO_UUID))
             return "";
+        Optional<String> otherQuorum = otherQuorum(self, hello.getNodeId(), hello.getClusterId(),
+                hello.getRecoveryId());
+        if (otherQuorum.isPresent())
+            return otherQuorum.get();
         if (hello.getNodeId() == self.nodeId() && !directory.equals(self.directoryId()))
             return "Node %d is controller %s here: give the other one a node.id of its own."
                     .formatted(hello.getNodeId(), self.directoryId());
@@ -94,6 +98,18 @@ public final class HelloHandler {
                 announced.isEmpty() ? KnownFeatures.OF_EARLIER_CONTROLLERS
                         : KnownControllers.toFeatures(announced),
                 committed);
+    }
+
+    /** The refusal of a controller whose log has another history; one without a cluster id has no log yet. */
+    static Optional<String> otherQuorum(ControllerIdentity self, int nodeId, String clusterId,
+            long recoveryId) {
+        if (clusterId.isEmpty() || self.clusterId().isEmpty() || recoveryId == self.recoveryId())
+            return Optional.empty();
+        return Optional
+                .of(("Controller %d belongs to a former quorum, which recovery %d has replaced: stop it, move"
+                        + " its __cluster_metadata-0 out of its directories, and add it as a new voter.")
+                        .formatted(recoveryId < self.recoveryId() ? nodeId : self.nodeId(),
+                                Math.max(recoveryId, self.recoveryId())));
     }
 
     private static boolean differ(String id, String own) {

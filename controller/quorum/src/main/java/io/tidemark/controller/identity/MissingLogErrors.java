@@ -3,6 +3,7 @@ package io.tidemark.controller.identity;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.MetaProperties;
@@ -63,8 +64,8 @@ public final class MissingLogErrors {
                         + whereToLook()
                         + " Only if that log is gone for good: Remove voter " + nodeId + " with directory "
                         + known
-                        + " from the quorum, start the node, and add it again. That needs a majority of the voters;"
-                        + " without one, see 'When most controllers are lost' in operations.md.");
+                        + " from the quorum, start the node, and add it again. That needs a majority of the voters. "
+                        + QuorumRecovery.ADVICE);
     }
 
     /** For a node that would form a new cluster although there are partitions of an existing one. */
@@ -74,6 +75,7 @@ public final class MissingLogErrors {
                         .formatted(directory, partitions) + " is gone. "
                         + (elsewhere.isEmpty() && partitions.equals(directory.getParent()) ? "Restore it."
                                 : whereToLook())
+                        + " " + QuorumRecovery.ADVICE
                         + " To start a new cluster instead, give the node an empty log directory.");
     }
 

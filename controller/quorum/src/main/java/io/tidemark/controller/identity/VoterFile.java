@@ -1,5 +1,6 @@
 package io.tidemark.controller.identity;
 
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.controller.storage.SecretFiles;
@@ -34,8 +35,9 @@ import org.slf4j.LoggerFactory;
  * @param directoryId generated with the directory
  * @param clusterId empty while it is not known
  * @param adoptionId identifies the first snapshot if it was converted from Kafka's metadata; otherwise empty
+ * @param recoveryId as {@link QuorumRecovery#id}; known together with the cluster id
  */
-public record VoterFile(int nodeId, Uuid directoryId, String clusterId, String adoptionId) {
+public record VoterFile(int nodeId, Uuid directoryId, String clusterId, String adoptionId, long recoveryId) {
     private static final Logger LOG = LoggerFactory.getLogger(VoterFile.class);
     private static final int MAX_BYTES = 64 << 10;
     private static final String VERSION = "version";
@@ -43,13 +45,14 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId, String a
     private static final String CLUSTER_ID = "cluster.id";
     private static final String DIRECTORY_ID = "directory.id";
     private static final String ADOPTION_ID = "adoption.id";
+    private static final String RECOVERY_ID = "recovery.id";
     private static final String SEGMENT = ".log";
     private static final String SNAPSHOTS = "snapshots";
     private static final String REMEDY = " Restore the missing files, or check that the right disk is mounted. Only if they are"
             + " gone for good: remove this node from the voters, and add it again with an empty directory.";
 
     public VoterFile(int nodeId, Uuid directoryId, String clusterId) {
-        this(nodeId, directoryId, clusterId, "");
+        this(nodeId, directoryId, clusterId, "", QuorumRecovery.NONE);
     }
 
     /**
@@ -110,7 +113,7 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId, String a
     }
 
     /** Generates an id for a directory. */
-    static Uuid newId(Randomness randomness) {
+    public static Uuid newId(Randomness randomness) {
         while (true) {
             Uuid id = new Uuid(randomness.nextLong(), randomness.nextLong());
             // Some ids are reserved, and an id that begins with a dash cannot be given on a command line.
@@ -120,17 +123,18 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId, String a
     }
 
     /** Returns a copy with the cluster id. */
-    VoterFile of(String cluster) {
-        return new VoterFile(nodeId, directoryId, cluster, adoptionId);
+    VoterFile of(String cluster, long recovery) {
+        return new VoterFile(nodeId, directoryId, cluster, adoptionId, recovery);
     }
 
     /** Replaces the file durably. */
     public void write(Disk disk, Path directory) throws IOException {
         String adoption = adoptionId.isEmpty() ? "" : ADOPTION_ID + "=" + adoptionId + "\n";
+        String recovery = recoveryId == QuorumRecovery.NONE ? "" : RECOVERY_ID + "=" + recoveryId + "\n";
         String cluster = clusterId.isEmpty() ? "" : CLUSTER_ID + "=" + clusterId + "\n";
         new AtomicFile(disk, directory.resolve(MetaProperties.FILE_NAME))
                 .write(adoption + cluster + DIRECTORY_ID + "="
-                        + directoryId + "\n" + NODE_ID + "=" + nodeId + "\n" + VERSION + "=1\n");
+                        + directoryId + "\n" + NODE_ID + "=" + nodeId + "\n" + recovery + VERSION + "=1\n");
     }
 
     private static @Nullable VoterFile read(Disk disk, Path directory) throws IOException, IdentityRefused {
@@ -154,6 +158,7 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId, String a
         if (Uuid.RESERVED.contains(directoryId))
             throw new IllegalArgumentException("directory id " + directoryId);
         return new VoterFile(Integer.parseInt(properties.getProperty(NODE_ID, "")), directoryId,
-                properties.getProperty(CLUSTER_ID, ""), properties.getProperty(ADOPTION_ID, ""));
+                properties.getProperty(CLUSTER_ID, ""), properties.getProperty(ADOPTION_ID, ""),
+                Long.parseLong(properties.getProperty(RECOVERY_ID, "0")));
     }
 }

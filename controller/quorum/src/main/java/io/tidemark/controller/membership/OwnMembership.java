@@ -3,6 +3,7 @@ package io.tidemark.controller.membership;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.DirectoryIds;
@@ -192,7 +193,8 @@ public final class OwnMembership {
             if (outcome instanceof Outcome.Answered<R>(R response))
                 onResponse.accept(response);
             else
-                retry("The controller has not reached the active controller yet, which needs a majority of the voters. Those with empty disks do not count.");
+                retry("The controller has not reached the active controller yet, which needs a majority of the voters. "
+                        + "Those with empty disks do not count. " + QuorumRecovery.ADVICE);
         });
     }
 

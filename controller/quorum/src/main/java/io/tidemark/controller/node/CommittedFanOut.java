@@ -2,6 +2,7 @@ package io.tidemark.controller.node;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.active.QuorumListener;
@@ -59,7 +60,7 @@ public final class CommittedFanOut implements QuorumListener {
             pulls.onCommitted(each.offset(), each.bytes(), image);
         }
         controller.onCommitted(entries);
-        identity.onClusterId(controller.committed().clusterId());
+        identity.onClusterId(controller.committed().clusterId(), QuorumRecovery.id(controller.committed()));
         initialUsers.onCommitted(controller.committed());
         for (Committed each : entries) {
             followUps.onCommitted(each.replayed().delta());
@@ -84,7 +85,7 @@ public final class CommittedFanOut implements QuorumListener {
         this.image = image;
         pulls.onSnapshot(image);
         controller.onSnapshot(image);
-        identity.onClusterId(image.clusterId());
+        identity.onClusterId(image.clusterId(), QuorumRecovery.id(image));
         initialUsers.onCommitted(image);
     }
 }

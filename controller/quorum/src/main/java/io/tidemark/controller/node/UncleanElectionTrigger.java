@@ -4,6 +4,7 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ConfigImage;
 import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.controller.active.QuorumController;
@@ -31,8 +32,10 @@ public final class UncleanElectionTrigger {
     void onCommitted(ClusterDelta delta) {
         if (delta.configs().isEmpty() || !controller.isActive())
             return;
+        boolean isConfirmation = QuorumRecovery.isUnconfirmed(delta.before())
+                && !QuorumRecovery.isUnconfirmed(delta.after());
         for (ConfigResource resource : delta.configs()) {
-            if (hasChanged(delta, resource))
+            if (isConfirmation || hasChanged(delta, resource))
                 elect(delta, resource);
         }
     }

@@ -28,7 +28,7 @@ import java.util.zip.CRC32C;
  *   n - 4   checksum  uint32, CRC-32C of all before it
  * </pre>
  *
- * Integers are big-endian. Equal images have equal files. Both methods block, for about a second with a million
+ * Integers are big-endian. Equal images have equal files. Reading and writing block, for about a second with a million
  * partitions, and are stateless: they may be called on any thread except a shard's.
  */
 public final class ImageFile {
@@ -93,6 +93,18 @@ public final class ImageFile {
             checksum.update(header);
             DiskFileInput in = new DiskFileInput(file, HEADER_BYTES, size - TRAILER_BYTES, checksum);
             return image(path, in, trailer);
+        }
+    }
+
+    /** Reads only the end offset of the image in a file, without verifying the checksum. */
+    public static long endOffset(Disk disk, Path path) throws IOException, MalformedImageFile {
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            checkHeader(path, bytes(file, 0, HEADER_BYTES));
+            DiskFileInput in = new DiskFileInput(file, HEADER_BYTES, file.size(), new CRC32C());
+            return RecordCodec.readDelimited(CodedInputStream.newInstance(in)).getSnapshotHeader()
+                    .getEndOffset();
+        } catch (MalformedRecord e) {
+            throw new MalformedImageFile(path + " is damaged: " + e.getMessage(), e);
         }
     }
 

@@ -131,6 +131,23 @@ class HelloTest {
     }
 
     @Test
+    void controllersFromBeforeAndAfterARecoveryRefuseEachOther() {
+        ControllerIdentity recovered = identity(3, new Uuid(3, 3), "");
+        recovered.onClusterId("ours", 77);
+        HelloHandler handler = new HelloHandler(recovered, List::of);
+        ControllerHandshake caller = new ControllerHandshake(recovered, new KnownControllers(), () -> IMAGE);
+
+        assertThat(handler.handle(hello(2, DIRECTORY_2, "ours"), IMAGE, ACTIVE).getRefusal())
+                .contains("Controller 2 belongs to a former quorum", "77");
+        requireRefused(caller.hello(), "Controller 1 belongs to a former quorum");
+        assertThat(caller.rejectionReason("an earlier release", answer(hello(3, new Uuid(3, 3), "ours"))))
+                .contains("Controller 1 belongs to a former quorum");
+        assertThat(List.of(hello(4, new Uuid(4, 4), ""), hello(2, Uuid.ZERO_UUID, "ours")))
+                .as("a new voter, and a broker")
+                .allMatch(each -> handler.handle(each, IMAGE, ACTIVE).getStatus() == CallStatus.ANSWERED);
+    }
+
+    @Test
     void theCallerValidatesItsPeerAndRecordsItsIdentity() {
         KnownControllers others = new KnownControllers();
         ControllerHandshake handshake = new ControllerHandshake(identity(2, DIRECTORY_2, "ours"), others,

@@ -49,15 +49,15 @@ class VoterFileTest {
         FailingFaultHandler faults = new FailingFaultHandler();
         ControllerIdentity identity = new ControllerIdentity(made, disk, DIRECTORY,
                 new MetadataLogDirectory(disk, Path.of("/data"), List.of()), Runnable::run, faults);
-        identity.onClusterId("");
+        identity.onClusterId("", 7);
         assertThat(identity.clusterId()).isEmpty();
-        identity.onClusterId("a-cluster");
-        identity.onClusterId("a-cluster");
+        identity.onClusterId("a-cluster", 7);
+        identity.onClusterId("a-cluster", 7);
         write("00000000000000000001.log", "entries");
-        assertThat(open(3)).isEqualTo(made.of("a-cluster"));
+        assertThat(open(3)).isEqualTo(made.of("a-cluster", 7));
         assertThat(MetaProperties.read(disk, DIRECTORY))
                 .isEqualTo(new MetaProperties(3, "a-cluster", made.directoryId()));
-        assertThatThrownBy(() -> identity.onClusterId("another"))
+        assertThatThrownBy(() -> identity.onClusterId("another", 7))
                 .hasMessageContaining("belongs to cluster another");
     }
 
@@ -78,7 +78,7 @@ class VoterFileTest {
     @Test
     void aLogWithoutItsFileAndAFileWithoutItsLogAreRefused() throws Exception {
         VoterFile made = open(3);
-        made.of("a-cluster").write(disk, DIRECTORY);
+        made.of("a-cluster", 7).write(disk, DIRECTORY);
         assertThatThrownBy(() -> open(3)).isInstanceOf(IdentityRefused.class).hasMessageContaining("is gone")
                 .hasMessageContaining("remove this node from the voters");
         write("00000000000000000001.log", "entries");

@@ -3,6 +3,7 @@ package io.tidemark.controller.model;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.controller.active.ClusterFormation;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.ControllerLimits;
@@ -124,14 +125,15 @@ final class ModelControllerNode implements FaultTarget {
         @Override
         public void onCommitted(List<Committed> entries) {
             fanOut.onCommitted(entries);
-            identity.onClusterId(controller.committed().clusterId());
+            identity.onClusterId(controller.committed().clusterId(),
+                    QuorumRecovery.id(controller.committed()));
             requireSameImage();
         }
 
         @Override
         public void onSnapshot(ClusterImage image) {
             fanOut.onSnapshot(image);
-            identity.onClusterId(image.clusterId());
+            identity.onClusterId(image.clusterId(), QuorumRecovery.id(image));
             requireSameImage();
         }
 

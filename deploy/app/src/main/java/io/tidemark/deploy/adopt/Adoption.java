@@ -3,19 +3,15 @@ package io.tidemark.deploy.adopt;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
-import io.tidemark.common.metadata.image.KnownFeatures;
-import io.tidemark.common.metadata.record.Listener;
-import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.common.metadata.record.VoterAdded;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.sasl.TokenSecret;
+import io.tidemark.controller.raft.FirstSnapshot;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.KafkaLogs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +91,7 @@ record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
         int minIsr = config.get(ReplicationKeys.MIN_INSYNC_REPLICAS).orElse(KAFKAS_MIN_INSYNC_REPLICAS);
         NodeReport report = new NodeReport(directories.ofMetadata().clusterId(), config.nodeId(), quorum,
                 config.roles().contains(NodeConfig.Role.CONTROLLER)
-                        ? voter(directories.ofMetadata().directoryId()) : null,
+                        ? FirstSnapshot.voter(config, directories.ofMetadata().directoryId()) : null,
                 config.roles().contains(NodeConfig.Role.BROKER)
                         ? new NodeReport.Broker(minIsr, directories.ids(), replicas) : null,
                 metadata.toRecords());
@@ -110,12 +106,4 @@ record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
         return report;
     }
 
-    private VoterAdded voter(Uuid directoryId) {
-        var bound = config.listeners().ofControllers().getFirst();
-        return VoterAdded.newBuilder().setVoterId(config.nodeId()).setDirectoryId(UuidValues.of(directoryId))
-                .addListeners(
-                        Listener.newBuilder().setName(bound.name()).setSecurityProtocol(bound.protocol().name)
-                                .setHost(config.asVoter().host()).setPort(config.asVoter().port()))
-                .addAllFeatures(KnownFeatures.OF_CONTROLLERS).build();
-    }
 }

@@ -2,6 +2,7 @@ package io.tidemark.deploy.adopt;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.port.Disk;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.raft.FirstSnapshot;
@@ -133,7 +134,9 @@ final class NodeDirectories implements AutoCloseable {
         disk.syncDirectory(own.path());
         if (plan.image().quorum().voter(own.nodeId()) != null)
             new FirstSnapshot(disk, liveLog).write(
-                    new VoterFile(own.nodeId(), own.directoryId(), own.clusterId(), plan.id()), plan.image());
+                    new VoterFile(own.nodeId(), own.directoryId(), own.clusterId(), plan.id(),
+                            QuorumRecovery.NONE),
+                    plan.image());
         for (KafkaDirectory each : directories.reversed())
             each.enter(Stage.ADOPTED);
     }

@@ -58,6 +58,16 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
                 fileDeleteDelayMs);
     }
 
+    /** Returns a copy that removes no records, here or in remote storage. A compacted log may still have gaps. */
+    public LogConfig withoutDeletions() {
+        return with(Retention.FOR_EVER)
+                .with(new Tiering(tiering.isOn(), Retention.FOR_EVER, tiering.isCopying(), false,
+                        tiering.lag(),
+                        BacklogLimit.NONE))
+                .with(new Compaction(compaction.isOn(), compaction.minCleanableRatio(), Long.MAX_VALUE,
+                        Long.MAX_VALUE, Long.MAX_VALUE));
+    }
+
     public LogConfig withProducerIdExpirationMs(int ms) {
         return new LogConfig(rolling, retention, tiering, compaction, flushing, acceptance, ms,
                 fileDeleteDelayMs);

@@ -138,7 +138,7 @@ public final class DescribeTopicPartitionsApi
             boolean hasLeader = !isStale && view.endpoint(partition.leader()).isPresent();
             Errors noLeader = !isStale && view.isAlive(partition.leader()) ? Errors.LISTENER_NOT_FOUND
                     : Errors.LEADER_NOT_AVAILABLE;
-            boolean isKnown = partition.lastKnownLeader() != PartitionImage.NO_LEADER;
+            boolean isKnown = partition.replicas().contains(partition.lastKnownLeader());
             return new DescribeTopicPartitionsResponsePartition().setPartitionIndex(index)
                     .setErrorCode((hasLeader ? Errors.NONE : noLeader).code())
                     .setLeaderId(hasLeader ? partition.leader() : PartitionImage.NO_LEADER)

@@ -7,6 +7,7 @@ import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -23,14 +24,18 @@ public final class Offsets {
     private final OffsetDeletions deletions;
     private final RecordExpiry<GroupsState, GroupRecord> expiry;
 
-    /** @param isMirrored whether the topic with this id is a read-only copy */
+    /**
+     * @param isMirrored whether the topic with this id is a read-only copy
+     * @param isExpirySuspended whether no offset may expire now
+     */
     public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets,
-            Predicate<Uuid> isMirrored) {
+            Predicate<Uuid> isMirrored, BooleanSupplier isExpirySuspended) {
         this.members = members;
         this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets, isMirrored);
         this.deletions = new OffsetDeletions(members);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
-                new OffsetRetention(settings.offsetsRetentionMs(), members, isMirrored));
+                new OffsetRetention(settings.offsetsRetentionMs(), members,
+                        isMirrored.or(_ -> isExpirySuspended.getAsBoolean())));
     }
 
     public OffsetCommits commits() {

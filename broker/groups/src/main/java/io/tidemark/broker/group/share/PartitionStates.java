@@ -10,6 +10,7 @@ import io.tidemark.broker.group.state.StoredStates;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import java.util.HashMap;
@@ -150,6 +151,7 @@ final class PartitionStates {
     /**
      * Deletes the states of topics that do not exist any more, and those whose deletion was not completed. The metadata
      * of a coordinator is never older than its log, so that a topic that is missing there has been deleted.
+     * The exception is recovered metadata, until an operator confirms it.
      */
     void cleanUp(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
         StoredShareGroup group = step.newest().shareGroup(groupId);
@@ -158,7 +160,7 @@ final class PartitionStates {
         StoredStates states = group.states();
         TopicsImage topics = metadata.get().topics();
         Set<Uuid> obsolete = new HashSet<>(states.all().topicIds());
-        obsolete.removeIf(each -> topics.topic(each) != null);
+        obsolete.removeIf(each -> topics.topic(each) != null || QuorumRecovery.isUnconfirmed(metadata.get()));
         obsolete.addAll(states.deleting());
         if (obsolete.isEmpty())
             return;

@@ -146,6 +146,18 @@ class OffsetExpiryTest {
     }
 
     @Test
+    void offsetsDoNotExpireWhileARecoveryIsUnconfirmed() {
+        offsets.isExpirySuspended = true;
+        offsets.committed("g", "t", 0, 5);
+        offsets.runtime.passMs(3 * RETENTION_MS);
+        assertThat(offsets.offset("g", "t", 0)).isEqualTo(5);
+
+        offsets.isExpirySuspended = false;
+        offsets.runtime.passMs(CHECK_INTERVAL_MS);
+        assertThat(offsets.offset("g", "t", 0)).isEqualTo(-1);
+    }
+
+    @Test
     void aFailedExpirationIsRepeatedAtTheNextCheck() {
         offsets.committed("g", "t", 0, 5);
         offsets.runtime.refuseWith(Errors.COORDINATOR_NOT_AVAILABLE);

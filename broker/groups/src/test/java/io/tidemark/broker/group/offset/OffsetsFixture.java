@@ -37,6 +37,7 @@ final class OffsetsFixture {
     final FakeMembers members = new FakeMembers();
     final Set<Uuid> mirrored = new HashSet<>();
     final Offsets offsets;
+    boolean isExpirySuspended;
     SteppedMachine<GroupsState, GroupRecord> runtime;
 
     OffsetsFixture() {
@@ -45,7 +46,7 @@ final class OffsetsFixture {
 
     OffsetsFixture(GroupBudgets budgets) {
         offsets = new Offsets(new GroupSettings(0, 1, 1, 1, METADATA_MAX, RETENTION_MS, CHECK_INTERVAL_MS),
-                members, budgets, mirrored::contains);
+                members, budgets, mirrored::contains, () -> isExpirySuspended);
         runtime = load(GroupsState.EMPTY, 0);
     }
 

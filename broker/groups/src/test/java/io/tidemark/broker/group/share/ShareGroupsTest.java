@@ -17,6 +17,7 @@ import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import java.util.List;
@@ -233,6 +234,17 @@ class ShareGroupsTest {
         fixture.machine.log(Log.COMMITS);
         fixture.machine.passMs(SESSION_MS);
         assertThat(fixture.describe().groupState()).isEqualTo("Empty");
+    }
+
+    @Test
+    void theStatesOfATopicThatUnconfirmedMetadataLacksStay() {
+        begin(1);
+        delete(fixture.metadata, "a");
+        TestTopics.replay(fixture.metadata, Events.recovered(1));
+
+        fixture.cleanUp();
+
+        assertThat(fixture.states.partitions()).contains(new SharePartitionId(GROUP, id("a"), 0));
     }
 
     @Test

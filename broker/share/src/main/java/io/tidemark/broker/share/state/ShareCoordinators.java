@@ -8,6 +8,7 @@ import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
@@ -67,6 +68,11 @@ public final class ShareCoordinators {
         public boolean exists(SharePartitionId partition) {
             TopicImage topic = images.get().topics().topic(partition.topicId());
             return topic != null && partition.partition() < topic.partitions().size();
+        }
+
+        @Override
+        public boolean mayExist(SharePartitionId partition) {
+            return exists(partition) || QuorumRecovery.isUnconfirmed(images.get());
         }
 
         @Override

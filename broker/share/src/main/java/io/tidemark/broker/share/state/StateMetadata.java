@@ -7,6 +7,11 @@ interface StateMetadata {
     /** Whether the partition of a share partition exists. */
     boolean exists(SharePartitionId partition);
 
+    /** Whether a share partition's state must stay: its partition exists, or the metadata may be stale. */
+    default boolean mayExist(SharePartitionId partition) {
+        return exists(partition);
+    }
+
     /** Returns the newest epoch of a group's coordinator; {@link GroupLeadership#UNKNOWN} if it has none. */
     default int groupEpoch(String groupId) {
         return GroupLeadership.UNKNOWN;

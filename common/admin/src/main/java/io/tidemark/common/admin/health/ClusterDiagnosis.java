@@ -43,6 +43,7 @@ public final class ClusterDiagnosis {
     /** All findings about the cluster, the worst first. */
     public List<HealthFinding> findings() {
         List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster, brokers));
+        findings.addAll(QuorumFindings.unconfirmedRecovery(cluster));
         findings.addAll(LatencyFindings.of(cluster, brokers));
         findings.addAll(new BrokerFindings(cluster, brokers).of(partitions));
         findings.addAll(DiskFindings.of(cluster));

@@ -5,12 +5,13 @@ import io.tidemark.common.admin.health.ObservedQuorum.Lost;
 import io.tidemark.common.admin.health.ObservedQuorum.Member;
 import io.tidemark.common.admin.health.ObservedQuorum.Unknown;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import java.util.List;
 
 /** Judges the controllers. */
 final class QuorumFindings {
-    private static final String EMPTY_DISKS = " A controller with an empty disk cannot vote: if the disks are lost, keep the"
-            + " remaining nodes running, and see 'When most controllers are lost' in operations.md.";
+    private static final String EMPTY_DISKS = " A controller with an empty disk cannot vote. "
+            + QuorumRecovery.ADVICE;
 
     private QuorumFindings() {}
 
@@ -94,6 +95,22 @@ final class QuorumFindings {
                         + " can keep the quorum running.",
                 "Run 'tidemark quorum add --config FILE' with each node's file, or remove 'controller' from its "
                         + "process.roles."));
+    }
+
+    /** Reports a recovery that no operator has confirmed. Disks fill up meanwhile, so it is more than a notice. */
+    static List<HealthFinding> unconfirmedRecovery(ObservedCluster cluster) {
+        if (cluster.nodes().stream().noneMatch(each -> each.reported().getRecoveryUnconfirmed()))
+            return List.of();
+        List<Integer> ids = cluster.nodes().stream().filter(each -> each.reported().getUnassignedLogs() > 0)
+                .map(ObservedNode::id).toList();
+        String unassigned = ids.isEmpty() ? ""
+                : " It lacks logs that are on " + Wording.named("broker", ids)
+                        + "; they are kept, but not served.";
+        return List.of(new HealthFinding("recoveryUnconfirmed", Severity.DEGRADED, Subject.CLUSTER, null,
+                "The quorum was recovered, and retention and compaction are suspended.",
+                "The metadata may be out of date." + unassigned,
+                "Start all brokers, since a partition waits for all its replicas. Check topics, configs, ACLs and users"
+                        + " as quorum-recovery.md describes, and run 'tidemark quorum confirm'."));
     }
 
     /** How many more voters may fail; negative if too few can commit. */

@@ -135,8 +135,8 @@ class ClusterDiagnosisTest {
                 "No majority of the controllers has answered for 40 s: no leader can be replaced and nothing can be "
                         + "changed, and what is shown here is the state of 40 s ago. Nodes 2 and 3 do not answer (the "
                         + "controllers are 1, 2 and 3). Start 1 of them again, preferably all. A controller with an empty "
-                        + "disk cannot vote: if the disks are lost, keep the remaining nodes running, and see 'When most "
-                        + "controllers are lost' in operations.md.");
+                        + "disk cannot vote. If most controllers have lost their disks for good, 'tidemark quorum recover' "
+                        + "makes a new quorum; see quorum-recovery.md.");
         assertThat(findings.getLast().text())
                 .contains("1 with a leader that does not answer, 1 with acks=all writes that wait");
     }

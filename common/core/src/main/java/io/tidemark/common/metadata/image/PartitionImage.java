@@ -13,7 +13,7 @@ import org.apache.kafka.common.Uuid;
  *   <li>there are replicas, which include the ISR, the eligible leader replicas (ELR), and the adding and removing
  *       replicas;
  *   <li>no replica is both in the ISR and in the ELR, or both adding and removing;
- *   <li>the leader, if there is one, is in the ISR; the last known leader is a replica;
+ *   <li>the leader, if there is one, is in the ISR; the last known leader is a replica, or unknown;
  *   <li>epochs are not negative; directories are known for all replicas or for none.
  * </ul>
  *
@@ -23,6 +23,9 @@ import org.apache.kafka.common.Uuid;
 public final class PartitionImage {
     /** There is no leader, or no last known leader. */
     public static final int NO_LEADER = -1;
+
+    /** The last known leader after a recovery of the quorum: any replica may have led since the metadata was written. */
+    public static final int UNKNOWN_LEADER = -2;
 
     private final BrokerIds replicas;
     private final BrokerIds isr;
@@ -84,7 +87,8 @@ public final class PartitionImage {
                 "what is being removed is not within its replicas");
         check(!rareFields.addingReplicas.containsAny(rareFields.removingReplicas),
                 "a replica is being added and being removed");
-        check(rareFields.lastKnownLeader == NO_LEADER || replicas.contains(rareFields.lastKnownLeader),
+        check(rareFields.lastKnownLeader == NO_LEADER || isLastLeaderUnknown()
+                || replicas.contains(rareFields.lastKnownLeader),
                 "its last known leader is not among its replicas");
     }
 
@@ -133,9 +137,14 @@ public final class PartitionImage {
         return rareFields.eligibleLeaderReplicas;
     }
 
-    /** The last leader, while there is none; else {@link #NO_LEADER}. */
+    /** The last leader or {@link #UNKNOWN_LEADER}, while there is none; else {@link #NO_LEADER}. */
     public int lastKnownLeader() {
         return rareFields.lastKnownLeader;
+    }
+
+    /** Whether the partition has had no leader since a recovery of the quorum. */
+    public boolean isLastLeaderUnknown() {
+        return rareFields.lastKnownLeader == UNKNOWN_LEADER;
     }
 
     public BrokerIds addingReplicas() {

@@ -95,7 +95,11 @@ final class PartitionEventFormatter {
     }
 
     private static String leader(int id) {
-        return id == PartitionImage.NO_LEADER ? "none" : Integer.toString(id);
+        return switch (id) {
+            case PartitionImage.NO_LEADER -> "none";
+            case PartitionImage.UNKNOWN_LEADER -> "unknown";
+            default -> Integer.toString(id);
+        };
     }
 
     /** Joins the halves of ids, as the event contains them. */

@@ -56,6 +56,15 @@ public final class Events {
         return record().setClusterFormed(ClusterFormed.newBuilder().setClusterId(clusterId)).build();
     }
 
+    /** The records of a cluster whose quorum was recovered, before the confirmation. */
+    public static List<MetadataRecord> recovered(long recoveryId) {
+        return List.of(
+                record().setClusterFormed(
+                        ClusterFormed.newBuilder().setClusterId("ours").setRecoveryId(recoveryId)).build(),
+                config(ConfigResourceType.CLUSTER_DEFAULT, "",
+                        Map.of(QuorumRecovery.UNCONFIRMED_CONFIG, "true")));
+    }
+
     public static MetadataRecord featureLevel(String name, int level) {
         return record().setFeatureLevelChanged(FeatureLevelChanged.newBuilder().setName(name).setLevel(level))
                 .build();

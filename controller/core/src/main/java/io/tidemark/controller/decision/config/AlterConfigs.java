@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.config;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
@@ -48,7 +49,8 @@ public final class AlterConfigs implements Decision<AlterConfigsRequestData, Alt
             operations.add(ConfigOperation.set(config.name(), config.value()));
         }
         for (String key : now.entries().keySet()) {
-            if (!kept.contains(key))
+            // A tool that replaces all configs must not confirm a recovery by accident.
+            if (!kept.contains(key) && !key.equals(QuorumRecovery.UNCONFIRMED_CONFIG))
                 operations.add(ConfigOperation.omitted(key));
         }
         return operations;

@@ -10,7 +10,9 @@ import io.tidemark.controller.call.LogEnd;
 import io.tidemark.controller.decision.ReportedLogEnds;
 import io.tidemark.controller.decision.ReportedLogEnds.Election;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, ReportedLogEnds reports,
         Election election) {
     private static final int NO_LEADER = PartitionImage.NO_LEADER;
-    private static final Comparator<LogEnd> BY_LENGTH = Comparator.comparingInt(LongestLogElection::lastEpoch)
+    static final Comparator<LogEnd> BY_LENGTH = Comparator.comparingInt(LongestLogElection::lastEpoch)
             .thenComparingLong(LogEnd::getEndOffset);
 
     /**
@@ -40,6 +42,30 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         LogEnd best = Objects.requireNonNull(endOf(longest));
         boolean mayImprove = replicas.stream().anyMatch(id -> mayBeLonger(was, id, own, best));
         return mayImprove && mayWait && reports.await(election) ? NO_LEADER : longest;
+    }
+
+    /**
+     * Returns the first leader after a recovery of the quorum, or {@link PartitionImage#NO_LEADER}. Any replica may be
+     * the only one with the last records, so the wait for their reports has no limit.
+     *
+     * @param isForced whether an operator gives up the replicas that may not lead now
+     */
+    int afterRecovery(PartitionImage was, BrokerIds replicas, boolean isForced) {
+        int[] awaited = replicas.stream().filter(id -> isForced ? eligibility.mayLead(was, id)
+                : !isLost(was, id) || image.brokers().broker(id) != null).toArray();
+        List<LogEnd> logs = IntStream.of(awaited).mapToObj(this::endOf).filter(Objects::nonNull).toList();
+        if (logs.size() < awaited.length) {
+            reports.awaitAll(election);
+            return NO_LEADER;
+        }
+        // The recovery has not seen such a log. A leader of this epoch could not append to it, or would truncate it.
+        if (logs.stream().anyMatch(each -> lastEpoch(each) >= was.leaderEpoch()))
+            return NO_LEADER;
+        if (!isForced && replicas.stream().allMatch(id -> isLost(was, id)))
+            return NO_LEADER;
+        List<LogEnd> best = RecoveredLogs.mostComplete(logs);
+        return IntStream.of(awaited).filter(id -> best.contains(endOf(id)) && eligibility.mayLead(was, id))
+                .findFirst().orElse(NO_LEADER);
     }
 
     /** Returns the candidate of an unclean election, or a replica that has reported all its records and more. */

@@ -43,7 +43,9 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
                     NO_LEADER);
         }
         int last = lastKnownLeader(was, requested, assignment);
-        if (isr.isEmpty() && elr.isEmpty() && last != NO_LEADER && eligibility.mayLead(was, last))
+        if (was.isLastLeaderUnknown())
+            leader = longestLog.afterRecovery(was, assignment.replicas(), requested.electUnclean());
+        else if (isr.isEmpty() && elr.isEmpty() && last != NO_LEADER && eligibility.mayLead(was, last))
             leader = longestLog.leader(was, assignment.replicas(), last,
                     !requested.electUnclean() && !config.allowUncleanElection());
         else if (requested.electUnclean() || (isr.isEmpty() && config.allowUncleanElection()))
@@ -153,6 +155,8 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
      * is known to have more records. Otherwise none would be left, though its log may be complete.
      */
     private static int lastKnownLeader(PartitionImage was, RequestedChange requested, Assignment assignment) {
+        if (was.isLastLeaderUnknown())
+            return PartitionImage.UNKNOWN_LEADER;
         int last = was.hasLeader() ? was.leader() : was.lastKnownLeader();
         boolean isLost = requested.lostLog() && last == requested.uncleanReplica();
         if (!isLost && assignment.replicas().contains(last))

@@ -9,6 +9,7 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigImage;
 import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +85,8 @@ final class TopicReplicationConfig {
         TopicReplicationConfig of(TopicImage topic) {
             if (topic != last) {
                 ofLast = ofCluster.with(image.configs().of(ConfigResource.topic(topic.name())));
+                if (QuorumRecovery.isUnconfirmed(image)) // the permission may have been withdrawn since
+                    ofLast = new TopicReplicationConfig(ofLast.minInsync, false);
                 last = topic;
             }
             return ofLast;

@@ -2,6 +2,8 @@ package io.tidemark.broker.api;
 
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.DeletedTopicsResponse;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -27,5 +29,10 @@ public interface Forwarding {
     default void forwardFor(ApiRequest<?> client, ApiKeys key, short version, ApiMessage body, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
         forward(key, version, body, AccessSettings.plain(client.principal()).toString(), timeoutMs, done);
+    }
+
+    /** Forwards a change of a deleted topic; {@code done} is called once, on any thread. */
+    default void changeDeletedTopic(DeletedTopicsRequest request, Consumer<DeletedTopicsResponse> done) {
+        done.accept(DeletedTopicsResponse.newBuilder().setError("Only Kafka's requests are forwarded here.").build());
     }
 }

@@ -36,6 +36,9 @@ final class AbsentLogs {
                 TopicPartition name = new TopicPartition(topic.name(), number);
                 if (!partition.isLeaderCandidate(brokerId) || store.log(name) != null)
                     continue;
+                // The log of an undeleted topic may still have another name; KeptReplicas looks for it.
+                if (KeptReplicas.wasDeleted(image, topic.id(), number))
+                    continue;
                 // A broker that has lost no writes stays eligible, unless the controllers miss one of its directories.
                 boolean lacksDirectory = hasAllWrites && !partition.isr().contains(brokerId)
                         && !partition.eligibleLeaderReplicas().contains(brokerId);

@@ -104,7 +104,8 @@ public final class ReplicaHost {
     /** Most topics have equal configs, and share one object. */
     private LogConfig lastLogConfig = LogConfig.DEFAULT;
 
-    private long ownEpoch = -1;
+    private @Nullable KeptReplicas kept;
+private long ownEpoch = -1;
     private boolean isAssigned;
     private boolean hasAppliedImage;
 
@@ -235,6 +236,17 @@ public final class ReplicaHost {
     // ---- metadata
 
     /**
+     * Keeps the logs of deleted topics from now on; without this they are removed at once. Called before the first delta.
+     * The caller runs the {@code DelayedRemovals} of the store's directories.
+     */
+    public void keepDeletedTopics(Shard metadataShard) {
+        kept = new KeptReplicas(dependencies, metadataShard, shards, name -> {
+            if (isAssigned)
+                onConfig(dependencies.cache().get().topics().topic(name));
+        });
+    }
+
+    /**
      * Called when the broker has registered with a new broker epoch. Assignments for earlier epochs no longer apply.
      */
     public void onRegistered(long brokerEpoch) {
@@ -266,6 +278,8 @@ public final class ReplicaHost {
         if (!hasAppliedImage)
             AbsentLogs.addToLost(dependencies.store(), dependencies.cache().get(), brokerId);
         hasAppliedImage = true;
+ if (kept != null)
+ kept.onImage(dependencies.cache().get());
         setThrottles();
         TopicsImage topics = dependencies.cache().get().topics();
         shards.forEach(
@@ -277,7 +291,9 @@ public final class ReplicaHost {
 
     private void onChanges(ClusterDelta delta) {
         IsrChangeReport.of(delta, brokerId).forEach(sentence -> LOG.info("{}", sentence));
-        // Deletions come first: a log that is still there when a new topic takes its name is kept as a stray.
+        if (kept != null)
+ kept.onImage(delta.after());
+// Deletions come first: a log that is still there when a new topic takes its name is kept as a stray.
         delta.topics().values().stream().filter(each -> each.after() == null).forEach(this::unassignAll);
         delta.topics().values().forEach(this::onTopic);
         boolean defaultsChanged = false;
@@ -321,8 +337,8 @@ public final class ReplicaHost {
         for (int number = 0; number < before.partitions().size(); number++) {
             TopicIdPartition gone = id(before, number);
             ShardReplicas on = of(gone.topicPartition());
-            if (isOurs(before.partitions().get(number)))
-                on.assignments().addRemoval(gone, () -> on.topicDeleted(gone));
+            if (isOurs(before.partitions().get(number)) && (kept == null || !kept.isChanging(before.id())))
+                on.assignments().addRemoval(gone, () -> on.topicDeleted(gone, kept != null));
         }
         shards.forEach(each -> each.shard().execute(() -> each.traffic().forget(before.id())));
     }
@@ -358,6 +374,8 @@ public final class ReplicaHost {
         TopicSettings settings = dependencies.cache().settings();
         TopicConfig config = settings.of(topic.name());
         LogConfig log = settings.logConfig(config);
+ if (kept != null)
+ log = kept.grace().extend(topic, log);
         if (!log.equals(lastLogConfig))
             lastLogConfig = log;
         return new SharedSettings(config, lastLogConfig, TopicThrottle.of(config, brokerId),
@@ -365,7 +383,9 @@ public final class ReplicaHost {
     }
 
     private void assign(TopicImage topic, int number, SharedSettings settings) {
-        PartitionImage partition = topic.partitions().get(number);
+ if (kept != null && kept.withholds(id(topic, number)))
+ return;
+ PartitionImage partition = topic.partitions().get(number);
         AssignedPartition assignedPartition = new AssignedPartition(id(topic, number),
                 PartitionRegistration.of(partition, settings.mirroring(number)), settings.log(),
                 TopicSettings.minInsyncReplicas(settings.topic(), partition), settings.throttle().of(number));
@@ -380,7 +400,9 @@ public final class ReplicaHost {
     /** Logs a warning for each log that belongs to no partition of this broker. They are not deleted. */
     private void reportStrays(ClusterImage image) {
         long strays = dependencies.store().partitions().stream().filter(each -> {
-            TopicImage topic = image.topics().topic(each.topic());
+            if (kept != null && kept.isVacating(each.topic()))
+ return false;
+TopicImage topic = image.topics().topic(each.topic());
             return topic == null || each.partition() >= topic.partitions().size()
                     || !isOurs(topic.partitions().get(each.partition()));
         }).peek(each -> LOG.warn("The log of {} belongs to no partition assigned to this broker", each))

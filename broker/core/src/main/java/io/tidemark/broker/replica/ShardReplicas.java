@@ -234,16 +234,50 @@ public final class ShardReplicas {
     }
 
     /** Deletes a replica whose topic was deleted; its leader also deletes the records in remote storage. */
-    void topicDeleted(TopicIdPartition gone) {
+    void topicDeleted(TopicIdPartition gone, boolean delaysFiles) {
         LeaderTiering tiering = find(gone) instanceof PartitionLookup.Hosted(Partition here) ? here.tiering()
                 : null;
         if (tiering != null)
             tiering.deleteAll();
-        unassign(gone);
+        unassign(gone, delaysFiles);
+    }
+
+    /**
+     * Stops some replicas, and leaves their logs in the store.
+     *
+     * @return whether all of them are released; otherwise the caller asks again
+     */
+    boolean closeAll(Predicate<TopicIdPartition> which) {
+        shard.requireOwner(this);
+        if (stopping != null)
+            return false;
+        List<Slot> found = slots.values().stream().filter(slot -> isAny(slot, which)).toList();
+        for (Slot slot : found) {
+            if (slot instanceof Slot.Open(Partition partition, _)) {
+                abandon(partition);
+                slots.put(partition.id().topicPartition(), new Slot.Deleting(partition.id(), null));
+            } else if (slot instanceof Slot.Failed(TopicIdPartition partition)) {
+                release(partition.topicPartition());
+            }
+        }
+        return found.isEmpty();
+    }
+
+    private static boolean isAny(Slot slot, Predicate<TopicIdPartition> which) {
+        return switch (slot) {
+            case Slot.Opening opening -> which.test(opening.newest().partition());
+            case Slot.Open open -> which.test(open.partition().id());
+            case Slot.Failed failed -> which.test(failed.partition());
+            case Slot.Deleting(var partition, var next) -> which.test(partition) || (next != null && which.test(next.partition()));
+        };
     }
 
     /** Deletes a replica, because this broker no longer holds the partition or the topic was deleted. */
     void unassign(TopicIdPartition gone) {
+ unassign(gone, false);
+}
+
+ private void unassign(TopicIdPartition gone, boolean delaysFiles) {
         shard.requireOwner(this);
         if (stopping != null)
             return;
@@ -256,7 +290,7 @@ public final class ShardReplicas {
             case Slot.Opening opening -> slots.put(key, opening.without(gone));
             case Slot.Open open -> {
                 if (isSame(gone, open.newest())) {
-                    delete(open.partition());
+                    delete(open.partition(), delaysFiles ? open.newest().config().fileDeleteDelayMs() : 0);
                     slots.put(key, new Slot.Deleting(gone, null));
                 }
             }
@@ -301,7 +335,7 @@ public final class ShardReplicas {
         boolean isDeleted = unassigned.contains(partition);
         if (isDeleted || !isSame(partition, newest)) {
             if (isDeleted)
-                delete(open);
+                delete(open, 0);
             else
                 abandon(open);
             slots.put(partition.topicPartition(),
@@ -367,10 +401,10 @@ public final class ShardReplicas {
 
     // ---- deleting
 
-    private void delete(Partition partition) {
+    private void delete(Partition partition, long delayMs) {
         periodic.remove(partition.id());
         TopicPartition key = partition.id().topicPartition();
-        partition.remove(() -> context.onIo(queues.deletions().add(key, () -> deleteLog(key))));
+        partition.remove(() -> context.onIo(queues.deletions().add(key, () -> deleteLog(key, delayMs))));
     }
 
     /**
@@ -383,11 +417,11 @@ public final class ShardReplicas {
     }
 
     /** Runs on an I/O thread. After a failure the log's directory is offline, and the next log uses another one. */
-    private void deleteLog(TopicPartition key) {
+    private void deleteLog(TopicPartition key, long delayMs) {
         try {
             LogRemoval removal;
             try {
-                removal = store.delete(key);
+                removal = store.delete(key, delayMs);
             } finally {
                 shard.execute(() -> deleted(key));
             }

@@ -1,12 +1,16 @@
 package io.tidemark.broker.node;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.DeletedTopicsResponse;
+import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.wire.BodyCodec;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.common.wire.WireLimits;
@@ -25,6 +29,7 @@ final class ForwardingToController implements Forwarding {
     }
 
     private static final BodyCodec CODEC = new BodyCodec(WireLimits.RESPONSES);
+ private static final int DELETED_TOPIC_TIMEOUT_MS = 10_000;
 
     private final Shard shard;
     private final CallSender client;
@@ -77,6 +82,30 @@ final class ForwardingToController implements Forwarding {
         } catch (MalformedFrame e) {
             return new Outcome.Unknown<>(Errors.UNKNOWN_SERVER_ERROR,
                     "Failed to parse the controller's response: " + e.getMessage());
+        }
+    }
+
+    /** With a client id the request is repeated safely, and the response briefly waits until all brokers have the change. */
+    @Override
+    public void changeDeletedTopic(DeletedTopicsRequest change, Consumer<DeletedTopicsResponse> done) {
+        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY).setOfDeletedTopics(true)
+                .setClientId("deleted-topics").setBody(change.toByteString()).build();
+        shard.dispatch(() -> client.forward(request, DELETED_TOPIC_TIMEOUT_MS, outcome -> done.accept(ofDeletedTopic(outcome))),
+                () -> done.accept(ofDeletedTopic(new Outcome.NotDone<>("The node is stopping."))));
+    }
+
+    private static DeletedTopicsResponse ofDeletedTopic(Outcome<ByteString> outcome) {
+        DeletedTopicsResponse.Builder failed = DeletedTopicsResponse.newBuilder();
+        try {
+            return switch (outcome) {
+                case Outcome.Answered<ByteString>(ByteString body) -> DeletedTopicsResponse.parseFrom(body);
+                case Outcome.NotDone<ByteString> refused ->
+                    failed.setError("The controllers have not made the change: " + refused.reason()).build();
+                case Outcome.Unknown<ByteString> unknown -> failed.setError("It is unknown whether the change was made ("
+                        + unknown.reason() + "): check 'tidemark topics list --deleted'.").build();
+            };
+        } catch (InvalidProtocolBufferException e) {
+            return failed.setError("Failed to parse the controller's response: " + e.getMessage()).build();
         }
     }
 }

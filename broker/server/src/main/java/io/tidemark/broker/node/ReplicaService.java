@@ -97,7 +97,8 @@ final class ReplicaService implements BrokerService {
                 context.placement(), context.store(), context.io(), context.environment().clock(),
                 context.environment().faults(),
                 context.images(), fetchers::get, this::propose, this::copies, damaged, this::extend));
-        recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
+        host.keepDeletedTopics(context.metadataShard());
+recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
         logEnds = new LogEndReporter(context.config().nodeId(), context.metadataShard(), host);
         memory = new PartitionMemory(context.config(), context.images(), host,
                 context.budgets().of(StateKind.PARTITIONS));

@@ -302,7 +302,7 @@ final class MetadataPuller implements SnapshotLoad.Listener {
         if (!from.equals(load))
             return;
         load = null;
-        publish(delta);
+        delta.withoutRenames().forEach(this::publish);
         pull();
     }
 

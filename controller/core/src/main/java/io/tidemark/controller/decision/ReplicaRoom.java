@@ -54,6 +54,13 @@ public final class ReplicaRoom {
                 .map(id -> new Refusal(Errors.INVALID_REPLICA_ASSIGNMENT, CordonedBrokers.explain(id)));
         if (ofCordon.isPresent() || Topic.isInternal(topic))
             return ofCordon;
+        return refuseByMemory(replicas);
+    }
+
+    /** The same for replicas that are on their brokers' disks already, so that a cordon does not matter. */
+    public Optional<Refusal> refuseByMemory(List<BrokerIds> replicas) {
+        Map<Integer, Integer> wanted = new TreeMap<>();
+        count(replicas, wanted);
         return wanted.entrySet().stream().filter(each -> each.getValue() > of(each.getKey())).findFirst()
                 .map(each -> refusal(each.getKey(), each.getValue()));
     }

@@ -60,7 +60,10 @@ public final class ForwardService {
             Consumer<ForwardResponse> reply) {
         ForwardRequest request = RepeatPolicy.decode(received);
         if (request.getApiKey() == NodeStatusApi.KEY) {
-            changeMirror(request, reply);
+            if (request.getOfDeletedTopics())
+ changeDeletedTopic(request, reply);
+ else
+ changeMirror(request, reply);
             return;
         }
         if (!ForwardedRequest.isKnown(request)) {
@@ -138,6 +141,15 @@ public final class ForwardService {
                 new ForwardedMirrorChange(request.getBody()), controller);
         Consumer<Outcome<ForwardResponse>> done = outcome -> reply.accept(withEndOffset(completed(outcome,
                 (error, why) -> ForwardedMirrorChange.answered(ChangeMirror.refused(error, why)))));
+        submitWithPolicies(command, done);
+    }
+
+    private void changeDeletedTopic(ForwardRequest request, Consumer<ForwardResponse> reply) {
+        submitWithPolicies(DeduplicatedCommand.of(request, new ForwardedDeletedTopicChange(request.getBody()), controller),
+                outcome -> reply.accept(completed(outcome, (_, why) -> ForwardedDeletedTopicChange.refused(why))));
+    }
+
+    private void submitWithPolicies(ControllerCommand<ForwardResponse> command, Consumer<Outcome<ForwardResponse>> done) {
         if (policies != null && policies.hasAny())
             new PolicyCheckedCommand<>(command, command).submit(controller, policies, done);
         else

@@ -36,6 +36,7 @@ import io.tidemark.controller.balance.AutomaticBalance;
 import io.tidemark.controller.call.CallServer;
 import io.tidemark.controller.client.BootstrapSearch;
 import io.tidemark.controller.decision.token.ExpiredTokensSweep;
+import io.tidemark.controller.decision.topic.TopicPurges;
 import io.tidemark.controller.identity.AddressExchange;
 import io.tidemark.controller.identity.ControllerAddresses;
 import io.tidemark.controller.identity.ControllerHandshake;
@@ -257,7 +258,7 @@ public final class ControllerNode implements AutoCloseable {
         ToolGateway gateway = new ToolGateway(shard(), port, calls, committed);
         shard().execute(() -> pulls.balance(balance));
         observe(pulls, gateway, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
-                tokenExpiry(config, active), balance);
+                tokenExpiry(config, active), topicPurges(active), balance);
         return gateway;
     }
 
@@ -434,6 +435,11 @@ public final class ControllerNode implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private PeriodicSweep topicPurges(QuorumController active) {
+        return new PeriodicSweep(shard(), active, TopicPurges.INTERVAL_MS,
+                () -> active.committed().deletions().keptById().isEmpty() ? null : new TopicPurges());
     }
 
     /** Removes expired delegation tokens. */

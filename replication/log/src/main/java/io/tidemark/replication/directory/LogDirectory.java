@@ -50,6 +50,7 @@ public final class LogDirectory implements AutoCloseable {
     private final NewLogsFile newLogs;
 
     private final DiskSpace space;
+ private final DelayedRemovals removals;
     private volatile DirectoryWrites writes = DirectoryWrites.UNLIMITED;
     private volatile @Nullable IOException failure;
 
@@ -71,6 +72,7 @@ public final class LogDirectory implements AutoCloseable {
         this.newLogs = new NewLogsFile(disk, path);
         previousRun.addCreated(newLogs.read());
         this.space = new DiskSpace(disk, path);
+ this.removals = new DelayedRemovals(disk, path);
     }
 
     /** Whether a registered broker has evidently used a directory. The directory need not exist. */
@@ -126,7 +128,12 @@ public final class LogDirectory implements AutoCloseable {
         return space;
     }
 
-    /** How its disk keeps up with the writers. */
+    /** The logs of deleted topics whose files are still to be removed. */
+ public DelayedRemovals removals() {
+ return removals;
+}
+
+/** How its disk keeps up with the writers. */
     public DirectoryWrites writes() {
         return writes;
     }
@@ -244,6 +251,17 @@ public final class LogDirectory implements AutoCloseable {
             throws IOException {
         try {
             return LogRemoval.mark(disk, log.directory(), partition, randomness);
+        } catch (IOException e) {
+            fail(e);
+            throw e;
+        }
+    }
+
+    /** As {@link #beginRemoval}, for files that stay until a time. */
+    void delayRemoval(TopicPartition partition, PartitionLog log, long dueMs, Randomness randomness) throws IOException {
+        try {
+            removals.mark(log.directory(), partition, dueMs, randomness);
+            disk.syncDirectory(path);
         } catch (IOException e) {
             fail(e);
             throw e;

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -70,6 +71,7 @@ final class LogDirectoryLoader {
 
     /** The directories of the unfinished copies that {@link #run} has found. */
     private final Map<Path, TopicPartition> copies = new LinkedHashMap<>();
+ private final List<PartitionDirectoryName> kept = new ArrayList<>();
 
     /**
      * Aborts the opening. After a clean shutdown it is never set: logs open fast then, and can be closed cleanly again.
@@ -125,7 +127,13 @@ final class LogDirectoryLoader {
             return;
         switch (parsed.role()) {
             case LOG -> partitions.add(parsed.topicPartition());
-            case DELETE -> LogRemoval.ofMarked(setup.disk(), directory.path().resolve(name)).remove();
+            case DELETE -> {
+                if (parsed.deleteAtMs() > setup.clock().wallMs())
+                    directory.removals().add(parsed);
+                else
+                    LogRemoval.ofMarked(setup.disk(), directory.path().resolve(name)).remove();
+            }
+            case KEPT -> kept.add(parsed);
             case FUTURE -> copies.put(directory.path().resolve(name), parsed.topicPartition());
             case STRAY -> LOG.warn("Ignoring the stray log {}; delete it once its records are not needed",
                     directory.path().resolve(name));
@@ -184,6 +192,45 @@ final class LogDirectoryLoader {
         } catch (IOException e) {
             directory.fail(e);
         }
+    }
+
+    /** Passes on the kept logs that {@link #run} has found. */
+    void addKeptTo(KeptLogs all) {
+        all.addFound(directory, kept);
+    }
+
+    /** Opens kept logs that have a partition's name again, and adds those that lack records to the lost ones. */
+    Map<TopicPartition, PartitionLog> openKept(Map<TopicPartition, KeptOffsets> wanted) {
+        Map<TopicPartition, PartitionLog> opened = new ConcurrentHashMap<>();
+        Queue<Map.Entry<TopicPartition, KeptOffsets>> queue = new ConcurrentLinkedQueue<>(wanted.entrySet());
+        inParallel("log-opening", Collections.nCopies(Math.min(wanted.size(), setup.recoveryThreads()), () -> {
+            LogEnvironment environment = newEnvironment();
+            for (var next = queue.poll(); next != null; next = queue.poll()) {
+                PartitionLog log = openKept(next.getKey(), next.getValue(), environment);
+                if (log != null)
+                    opened.put(next.getKey(), log);
+            }
+        }));
+        return opened;
+    }
+
+    private @Nullable PartitionLog openKept(TopicPartition partition, KeptOffsets offsets, LogEnvironment environment) {
+        Path path = directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString());
+        try {
+            LogRecovery recovery = new LogRecovery(new SegmentFiles(path, environment, directory.failureListener()),
+                    setup.configs().apply(partition), offsets.checkpointed(), new StopRequest());
+            recovery.afterProcessCrash(); // All records were synced, so damage among them is no torn write.
+            PartitionLog log = recovery.open();
+            if (log.logEndOffset() < offsets.endOffset())
+                directory.lost().addShortened(partition, offsets.endOffset());
+            log.transferTo(setup.owners().apply(partition));
+            return log;
+        } catch (DamagedLogException | LogOfflineException e) {
+            LOG.error("Failed to open the log of {}; skipping it: {}", partition, e.getMessage());
+        } catch (IOException e) {
+            directory.fail(e);
+        }
+        return null;
     }
 
     /** Creates a log from its state at the clean shutdown; returns null if its files have changed since. */

@@ -73,12 +73,14 @@ public final class LogStore implements AutoCloseable {
     private final Map<TopicPartition, LogDirectory> directoryOf = new ConcurrentHashMap<>();
     private final Set<TopicPartition> preparedDeletions = ConcurrentHashMap.newKeySet();
     private final LogMoves moves;
+ private final KeptLogs kept;
     private final LongAdder moveCount = new LongAdder();
 
     private LogStore(Setup setup) {
         this.setup = setup;
         this.directories = new LogDirectories(setup);
         this.moves = new LogMoves(this, setup);
+ this.kept = new KeptLogs(this, setup);
     }
 
     /**
@@ -113,7 +115,8 @@ public final class LogStore implements AutoCloseable {
             directory.logs()
                     .forEach((partition, log) -> addFound(new DuplicateLog(partition, log, directory)));
         }
-        Set<TopicPartition> lost = lostLogs();
+        loaders.forEach(each -> each.addKeptTo(kept));
+Set<TopicPartition> lost = lostLogs();
         loaders.forEach(each -> each.resolveUnfinishedCopies(
                 partition -> logs.containsKey(partition) && !lost.contains(partition)));
     }
@@ -169,6 +172,20 @@ public final class LogStore implements AutoCloseable {
     /** Removes a partition from the lost ones, after its loss has been reported. Does not block. */
     public void acknowledgeLostLog(TopicPartition partition) {
         for (LogDirectory directory : directories.all()) directory.lost().remove(partition);
+    }
+
+    // ---- deleted topics
+
+    /** The logs of deleted topics that can be undeleted. */
+    public KeptLogs kept() {
+        return kept;
+    }
+
+    /** Frees the name of a log that is being kept. */
+    void forget(TopicPartition partition) {
+        moves.deleteUnfinished(partition);
+        logs.remove(partition);
+        directoryOf.remove(partition);
     }
 
     // ---- moves between directories
@@ -308,7 +325,7 @@ public final class LogStore implements AutoCloseable {
                 || directories.all().stream().anyMatch(each -> each.logs().containsKey(partition));
     }
 
-    private void addNew(LogDirectory directory, Map<TopicPartition, PartitionLog> created)
+    void addNew(LogDirectory directory, Map<TopicPartition, PartitionLog> created)
             throws IOException {
         directory.addNewLogs(created);
         created.forEach((partition, log) -> {
@@ -318,7 +335,7 @@ public final class LogStore implements AutoCloseable {
     }
 
     /** Returns the log of a topic's partition, which may be a duplicate that the start has not chosen; or null. */
-    private @Nullable PartitionLog existing(TopicPartition partition, Uuid topicId) {
+    @Nullable PartitionLog existing(TopicPartition partition, Uuid topicId) {
         PartitionLog chosen = logs.get(partition);
         if (chosen != null) {
             if (PartitionMetadata.claim(setup.disk(), chosen, topicId))
@@ -358,6 +375,11 @@ public final class LogStore implements AutoCloseable {
      * a later log of the same partition.
      */
     public @Nullable LogRemoval delete(TopicPartition partition) throws IOException {
+        return delete(partition, 0);
+    }
+
+    /** The same, but with a delay the files are left to {@link LogDirectory#removals}, and null is returned. */
+    public @Nullable LogRemoval delete(TopicPartition partition, long delayMs) throws IOException {
         moves.deleteUnfinished(partition);
         PartitionLog log = logs.remove(partition);
         LogDirectory directory = directoryOf.remove(partition);
@@ -365,7 +387,11 @@ public final class LogStore implements AutoCloseable {
             return null;
         if (!preparedDeletions.remove(partition))
             directory.removeLog(partition);
-        return directory.beginRemoval(partition, log, setup.randomness());
+        if (delayMs == 0)
+            return directory.beginRemoval(partition, log, setup.randomness());
+        long nowMs = setup.clock().wallMs();
+        directory.delayRemoval(partition, log, nowMs + Math.min(delayMs, Long.MAX_VALUE - nowMs), setup.randomness());
+        return null;
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +24,15 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
     /** The number of hexadecimal digits in {@link #unique}. */
     static final int UNIQUE_LENGTH = 32;
 
+    /** Begins the UNIQUE of a deleted log whose files stay until the time in its next digits. */
+    private static final String DELAYED = "de1a7ed0";
+    private static final int TIME_DIGITS = 12;
+    private static final long MAX_TIME_MS = (1L << (4 * TIME_DIGITS)) - 1;
+
     private static final int MAX_TOPIC_LENGTH = 249;
     private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]{1," + MAX_TOPIC_LENGTH + "}");
     private static final Pattern PARTITION = Pattern.compile("0|[1-9][0-9]{0,9}");
-    private static final Pattern SUFFIX = Pattern.compile("\\.([0-9a-f]{32})-(delete|future|stray)\\z");
+    private static final Pattern SUFFIX = Pattern.compile("\\.([0-9a-f]{32})-(delete|future|stray|kept)\\z");
 
     /** The purpose of a partition's directory. */
     enum Role {
@@ -37,7 +43,9 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
         /** A copy that catches up with the log, which is in another log directory, to replace it. */
         FUTURE("-future"),
         /** A log that is no replica of this node, and is kept for the operator. */
-        STRAY("-stray");
+        STRAY("-stray"),
+        /** The log of a deleted topic that can be undeleted; UNIQUE is the topic's id. */
+ KEPT("-kept");
 
         private final String suffix;
 
@@ -53,6 +61,30 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
     /** Creates the name for a log to be deleted; truncates the topic's name if the result would be too long. */
     static PartitionDirectoryName toDelete(TopicPartition topicPartition, Randomness randomness) {
         return truncated(topicPartition, Role.DELETE, newUnique(randomness));
+    }
+
+    /** As {@link #toDelete}, for files that stay until a time. The name has it, so that it holds across a restart. */
+    static PartitionDirectoryName toDeleteAt(TopicPartition topicPartition, long wallMs, Randomness randomness) {
+        String time = HexFormat.of().toHexDigits(Math.min(wallMs, MAX_TIME_MS), TIME_DIGITS);
+        return truncated(topicPartition, Role.DELETE, (DELAYED + time + newUnique(randomness)).substring(0, UNIQUE_LENGTH));
+    }
+
+    /** The time of {@link #toDeleteAt}; 0 for any other name. */
+    long deleteAtMs() {
+        return unique.startsWith(DELAYED)
+                ? HexFormat.fromHexDigitsToLong(unique, DELAYED.length(), DELAYED.length() + TIME_DIGITS) : 0;
+    }
+
+    static PartitionDirectoryName kept(TopicPartition topicPartition, Uuid topicId) {
+        HexFormat hex = HexFormat.of();
+        return truncated(topicPartition, Role.KEPT,
+                hex.toHexDigits(topicId.getMostSignificantBits()) + hex.toHexDigits(topicId.getLeastSignificantBits()));
+    }
+
+    /** The id of {@link #kept}. */
+    Uuid keptTopicId() {
+        return new Uuid(HexFormat.fromHexDigitsToLong(unique, 0, UNIQUE_LENGTH / 2),
+                HexFormat.fromHexDigitsToLong(unique, UNIQUE_LENGTH / 2, UNIQUE_LENGTH));
     }
 
     /** As {@link #toDelete}, for a log to be kept. */
@@ -86,6 +118,7 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
         Role role = switch (suffixed.group(2)) {
             case "delete" -> Role.DELETE;
             case "future" -> Role.FUTURE;
+ case "kept" -> Role.KEPT;
             case String stray -> Role.STRAY;
         };
         return parse(name.substring(0, suffixed.start()), role, suffixed.group(1));

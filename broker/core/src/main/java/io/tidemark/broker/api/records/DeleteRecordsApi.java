@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * DeleteRecords (key 21), versions 0 to 2: deletes the records below an offset, or with -1 below the high watermark.
  * The leader responds when all live replicas have applied the new log start offset, or when the request's timeout
- * expires. Internal topics are refused, and topics without the cleanup policy {@code delete}.
+ * expires. Internal and protected topics are refused, and topics without the cleanup policy {@code delete}.
  */
 public final class DeleteRecordsApi
         implements
@@ -107,7 +107,7 @@ public final class DeleteRecordsApi
         if (TopicNameChecks.isInternal(topic))
             return Errors.INVALID_TOPIC_EXCEPTION;
         boolean deletes = images.settings().of(topic).get(TopicKeys.CLEANUP_POLICY).contains(DELETES);
-        return deletes ? Errors.NONE : Errors.POLICY_VIOLATION;
+        return deletes && !images.get().configs().isProtected(topic) ? Errors.NONE : Errors.POLICY_VIOLATION;
     }
 
     private static DeleteRecordsTopicResult refused(DeleteRecordsTopic topic, Errors error) {

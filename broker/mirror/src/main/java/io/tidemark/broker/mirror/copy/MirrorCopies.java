@@ -5,6 +5,7 @@ import io.tidemark.broker.mirror.port.SourceConnector;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.MirrorsImage;
+import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
@@ -39,8 +40,14 @@ public final class MirrorCopies {
                     .forEach(each -> traffic.computeIfAbsent(each.getName(), _ -> new MirrorTraffic(clock)));
         }
         if (delta.mirrorsChanged()
-                || (!traffic.isEmpty() && delta.topics().keySet().stream().anyMatch(mirrors::isReadOnly)))
+                || (!traffic.isEmpty() && delta.topics().keySet().stream().anyMatch(mirrors::isReadOnly))
+ || (!traffic.isEmpty() && changesProtection(delta)))
             shards.forEach(each -> each.onImage(delta.after()));
+    }
+
+    private static boolean changesProtection(ClusterDelta delta) {
+        return delta.configs().stream().anyMatch(each -> each.type() == ConfigResourceType.TOPIC
+                && delta.before().configs().isProtected(each.name()) != delta.after().configs().isProtected(each.name()));
     }
 
     /**

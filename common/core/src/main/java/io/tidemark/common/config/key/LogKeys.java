@@ -91,7 +91,7 @@ public final class LogKeys {
     public static final ConfigKey<Long> LOG_SEGMENT_DELETE_DELAY_MS = TABLE
             .ms("log.segment.delete.delay.ms", 60_000L)
             .atLeast(0).dynamic().served()
-            .doc("How long a deleted segment's files stay, renamed, before they are removed.");
+            .doc("How long the files of a deleted segment or topic stay, renamed, before they are removed.");
     public static final ConfigKey<Long> LOG_FLUSH_INTERVAL_MESSAGES = TABLE
             .count("log.flush.interval.messages", Long.MAX_VALUE)
             .atLeast(1).dynamic().served()

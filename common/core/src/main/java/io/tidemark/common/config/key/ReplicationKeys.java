@@ -15,6 +15,12 @@ public final class ReplicationKeys {
     public static final ConfigKey<Boolean> DELETE_TOPIC_ENABLE = TABLE.flag("delete.topic.enable", true)
             .served()
             .doc("Whether topics may be deleted.");
+    public static final ConfigKey<Long> DELETED_TOPIC_RETENTION_MS = TABLE
+            .ms("deleted.topic.retention.ms", 86_400_000L).atLeast(0).dynamic().served().own()
+            .doc("How long a deleted topic can be undeleted; 0 keeps none. It needs level 4 of `metadata.version`.");
+    public static final ConfigKey<Integer> DELETED_TOPIC_MAX_COUNT = TABLE
+            .count("deleted.topic.max.count", 1_000).between(1, 10_000).dynamic().served().own()
+            .doc("How many deleted topics are kept. Beyond that, the oldest ones are purged.");
     public static final ConfigKey<Integer> NUM_PARTITIONS = TABLE.count("num.partitions", 1).atLeast(1)
             .served()
             .doc("The default number of partitions of a new topic.");
@@ -176,7 +182,8 @@ public final class ReplicationKeys {
      * for all brokers then, so it cannot be set for a single one.
      */
     public static boolean isClusterWide(String name) {
-        return isForElections(name) || BalanceKeys.has(name);
+        return isForElections(name) || BalanceKeys.has(name) || name.equals(DELETED_TOPIC_RETENTION_MS.name())
+ || name.equals(DELETED_TOPIC_MAX_COUNT.name());
     }
 
     /** Whether the controllers use a broker's key when they elect leaders. */

@@ -35,7 +35,7 @@ public final class TopicKeys {
             .doc("Whether share groups may write the records here that they have given up (KIP-1191).");
     public static final ConfigKey<Long> FILE_DELETE_DELAY_MS = TABLE
             .inheriting("file.delete.delay.ms", LogKeys.LOG_SEGMENT_DELETE_DELAY_MS).served()
-            .doc("How long a deleted segment's files stay, renamed, before they are removed.");
+            .doc("How long the files of a deleted segment or topic stay, renamed, before they are removed.");
     public static final ConfigKey<Long> FLUSH_MESSAGES = TABLE
             .inheriting("flush.messages", LogKeys.LOG_FLUSH_INTERVAL_MESSAGES).served()
             .doc("After how many records a partition is flushed to disk. 1 means that what was "
@@ -164,6 +164,9 @@ public final class TopicKeys {
     public static final ConfigKey<Boolean> SCHEMA_PAYLOAD_VALIDATION = TABLE
             .flag("schema.payload.validation", false).own().served()
             .doc("Whether schema validation also decodes each key or value with its schema.");
+    public static final ConfigKey<Boolean> DELETION_PROTECTION_ENABLE = TABLE
+            .flag("deletion.protection.enable", false).own().served()
+            .doc("Whether requests are refused that delete the topic, delete its records or shorten its retention.");
 
     private static final List<ConfigKey<?>> SORTED = TABLE.keys().stream()
             .sorted(Comparator.comparing(ConfigKey::name)).toList();

@@ -1,7 +1,13 @@
 package io.tidemark.common.metadata.image;
 
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.PastDeletion;
+import io.tidemark.common.metadata.record.TopicKept;
+import io.tidemark.common.metadata.record.UuidValues;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
@@ -91,10 +97,44 @@ public final class ClusterDelta {
         return changed.mirrors;
     }
 
+    /** Whether {@link ClusterImage#deletions} may have changed. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged part is the same object.
+    public boolean deletionsChanged() {
+        return before.deletions() != after.deletions();
+    }
+
+    /** The topics that were kept before, and are purged now. */
+    public List<KeptTopic> purgedTopics() {
+        return !deletionsChanged() ? List.of()
+                : before.deletions().keptById().values().stream()
+                        .filter(each -> after.deletions().isPurged(each.id())).toList();
+    }
+
+    /**
+     * Returns this difference in steps within which no topic changes its name. A snapshot may cover both the deletion of
+     * a topic and its undelete under another name; then the first step deletes it.
+     */
+    public List<ClusterDelta> withoutRenames() {
+        List<MetadataRecord> deletions = new ArrayList<>();
+        for (TopicDelta each : topics.values()) {
+            TopicImage was = each.before();
+            if (was != null && !was.name().equals(each.name()))
+                deletions.add(MetadataRecord.newBuilder()
+                        .setTopicKept(TopicKept.newBuilder().setTopicId(UuidValues.of(each.id()))
+                                .setAtMs(after.deletions().of(each.id()).stream().mapToLong(PastDeletion::getAtMs).max().orElse(0)))
+                        .build());
+        }
+        if (deletions.isEmpty())
+            return List.of(this);
+        ClusterDelta first = before.replay(deletions, before.endOffset());
+        return List.of(first, between(first.after(), after));
+    }
+
     /** Whether nothing except the offset differs. */
     public boolean isEmpty() {
         return topics.isEmpty() && changed.isEmpty() && before.formed().equals(after.formed())
-                && before.unknownRecords().equals(after.unknownRecords());
+                && before.deletions().equals(after.deletions())
+&& before.unknownRecords().equals(after.unknownRecords());
     }
 
     @Override

@@ -17,6 +17,12 @@ public record ConfigsImage(TreePMap<ConfigResource, ConfigImage> byResource) {
         return config == null ? ConfigImage.EMPTY : config;
     }
 
+    /** Whether a topic has {@code deletion.protection.enable}, which has no default of the brokers. */
+    public boolean isProtected(String topic) {
+        String text = of(ConfigResource.topic(topic)).value("deletion.protection.enable");
+        return text != null && Boolean.parseBoolean(text.strip());
+    }
+
     ConfigsImage changed(ConfigResource resource, ConfigChanged event) {
         ConfigImage now = of(resource).changed(event);
         return now.isEmpty() ? without(resource) : new ConfigsImage(byResource.plus(resource, now));

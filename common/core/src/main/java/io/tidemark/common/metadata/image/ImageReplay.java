@@ -22,7 +22,11 @@ import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.metadata.record.ScramCredentialRemoved;
 import io.tidemark.common.metadata.record.ScramMechanism;
 import io.tidemark.common.metadata.record.SnapshotHeader;
+import io.tidemark.common.metadata.record.TopicCreated;
 import io.tidemark.common.metadata.record.TopicDeleted;
+import io.tidemark.common.metadata.record.TopicKept;
+import io.tidemark.common.metadata.record.TopicPurged;
+import io.tidemark.common.metadata.record.TopicUndeleted;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
 import org.apache.kafka.common.Uuid;
@@ -55,6 +59,7 @@ public final class ImageReplay {
     private ProducerIdsImage producerIds;
     private QuorumImage quorum;
     private MirrorsImage mirrors;
+    private DeletionsImage deletions;
     private UnknownRecords unknown;
 
     /** The next sequence of the new image, or {@link #UNCHANGED}. */
@@ -77,6 +82,7 @@ public final class ImageReplay {
         producerIds = before.producerIds();
         quorum = before.quorum();
         mirrors = before.mirrors();
+        deletions = before.deletions();
         unknown = before.unknownRecords();
     }
 
@@ -123,7 +129,7 @@ public final class ImageReplay {
             quorum = quorum.withNextSequence(sequenceAtEnd);
         TopicsReplay.Finished finished = topics.finished();
         ClusterImage after = new ClusterImage(endOffset, formed, brokers, finished.image(), configs, quotas,
-                access, features, producerIds, quorum, mirrors, unknown);
+                access, features, producerIds, quorum, mirrors, deletions, unknown);
         return new ClusterDelta(before, after, finished.deltas(), changed);
     }
 
@@ -131,8 +137,14 @@ public final class ImageReplay {
         switch (record.getEventCase()) {
             case PARTITION_CREATED -> created(record.getPartitionCreated());
             case PARTITION_CHANGED -> requireLeader(topics.changed(record.getPartitionChanged()));
-            case TOPIC_CREATED -> topics.created(record.getTopicCreated());
+            case TOPIC_CREATED -> created(record.getTopicCreated());
             case TOPIC_DELETED -> deleted(record.getTopicDeleted());
+            case TOPIC_KEPT -> kept(record.getTopicKept());
+            case TOPIC_UNDELETED -> undeleted(record.getTopicUndeleted());
+            case TOPIC_PURGED -> purged(record.getTopicPurged());
+            case TOPIC_HISTORY -> deletions = deletions.with(record.getTopicHistory());
+            case KEPT_REPLICAS_SUSPECTED -> deletions = deletions.suspected(record.getKeptReplicasSuspected());
+            case MARKER_KEPT -> deletions = deletions.marked(record.getMarkerKept());
             case BROKER_REGISTERED -> registered(record.getBrokerRegistered());
             case BROKER_FENCED -> fenced(record.getBrokerFenced());
             case BROKER_UNFENCED -> unfenced(record.getBrokerUnfenced());
@@ -215,9 +227,42 @@ public final class ImageReplay {
         changed.brokers.add(id);
     }
 
+    private void created(TopicCreated event) {
+        topics.created(event);
+        deletions = deletions.created(UuidValues.toUuid(event.getTopicId()));
+    }
+
     private void deleted(TopicDeleted event) {
-        dropConfigs(topics.deleted(event));
-        Uuid id = UuidValues.toUuid(event.getTopicId());
+        TopicImage topic = topics.deleted(event.getTopicId());
+        deletions = deletions.deleted(topic.id());
+        dropSettings(topic);
+    }
+
+    private void kept(TopicKept event) {
+        TopicImage topic = topics.deleted(event.getTopicId());
+        deletions = deletions.keep(new KeptTopic(topic, configs.of(ConfigResource.topic(topic.name())), event));
+        dropSettings(topic);
+    }
+
+    private void undeleted(TopicUndeleted event) {
+        KeptTopic kept = deletions.requireKept(event.getTopicId());
+        topics.undeleted(kept.topic(), event.getName());
+        deletions = deletions.undeleted(event);
+        if (!kept.config().isEmpty()) {
+            ConfigResource resource = ConfigResource.topic(event.getName());
+            configs = configs.changed(resource, kept.config().toRecord(resource));
+            changed.configs.add(resource);
+        }
+    }
+
+    private void purged(TopicPurged event) {
+        deletions.requireKept(event.getTopicId());
+        deletions = deletions.purge(event);
+    }
+
+    private void dropSettings(TopicImage topic) {
+        dropConfigs(topic.name());
+        Uuid id = topic.id();
         if (mirrors.topic(id) != null) {
             mirrors = mirrors.withoutTopic(id);
             changed.mirrors = true;

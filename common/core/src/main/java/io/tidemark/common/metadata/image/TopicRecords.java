@@ -13,8 +13,8 @@ final class TopicRecords implements Iterator<MetadataRecord> {
     private UuidValue topicId = UuidValue.getDefaultInstance();
     private int partition;
 
-    TopicRecords(TopicsImage topics) {
-        this.topics = topics.all().iterator();
+    TopicRecords(Iterable<TopicImage> topics) {
+        this.topics = topics.iterator();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.UuidValues;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +50,26 @@ final class TopicsReplay {
         names.put(topic.name(), topic.id());
     }
 
-    /** Deletes a topic and returns its name. */
-    String deleted(TopicDeleted event) {
-        MutableTopic topic = require(event.getTopicId(), "was deleted");
+    /** Deletes a topic and returns it as it was. */
+    TopicImage deleted(UuidValue id) {
+        MutableTopic topic = require(id, "was deleted");
+        TopicImage deleted = Objects.requireNonNull(topic.finished());
         topic.deleted = true;
         partitionCount -= topic.partitions.size();
         names.remove(topic.image.name());
         last = null;
-        return topic.image.name();
+        return deleted;
+    }
+
+    void undeleted(TopicImage kept, String name) {
+        if (has(name))
+            throw new ContradictingRecord("topic '" + name + "' was undeleted, but there is one with that name");
+        MutableTopic topic = new MutableTopic(before.topic(kept.id()),
+                new TopicImage(kept.id(), name, kept.partitions(), kept.unknown()));
+        topic.changed.set(0, kept.partitions().size());
+        mutable.put(kept.id(), topic);
+        names.put(name, kept.id());
+        partitionCount += kept.partitions().size();
     }
 
     PartitionImage created(PartitionCreated event) {

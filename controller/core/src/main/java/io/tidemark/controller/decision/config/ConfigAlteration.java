@@ -169,7 +169,8 @@ final class ConfigAlteration {
     private Optional<Refusal> refuseOfBroker(ConfigResource broker, Map<String, String> result) {
         List<String> before = brokerProblems(broker, image.configs().of(broker).values()).toList();
         return brokerProblems(broker, result).filter(problem -> !before.contains(problem)).findFirst()
-                .map(problem -> new Refusal(Errors.INVALID_REQUEST, problem));
+                .map(problem -> new Refusal(Errors.INVALID_REQUEST, problem))
+.or(() -> DeletionProtection.refuseDefaults(image, context.config(), broker, result));
     }
 
     /** A default of all brokers is also checked together with the values that each broker has of its own. */

@@ -61,7 +61,8 @@ public final class TopicConfigs {
         TopicConfig config = with(own);
         return TopicRules.problem(topic, config, context.config())
                 .or(() -> TopicRules.validationProblem(topic, config, image.features()))
-                .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
+                .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem))
+.or(() -> DeletionProtection.refuseAtLevel(config, image.features()));
     }
 
     /** Returns why a topic cannot change from values of its own to others; empty if it can. */
@@ -72,6 +73,7 @@ public final class TopicConfigs {
             return Optional.of(new Refusal(Errors.INVALID_CONFIG, "remote.storage.enable cannot be true for a"
                     + " mirror's read-only copy: run 'tidemark mirror promote' first."));
         return TopicRules.changeProblem(topic, with(before), with(after))
-                .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
+                .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem))
+.or(() -> DeletionProtection.refuseChange(topic, with(before), with(after)));
     }
 }

@@ -20,6 +20,7 @@ import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.CopyAdjustments;
 import io.tidemark.common.mirror.MirrorRecopy;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.config.DeletionProtection;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -117,8 +118,9 @@ final class TopicTransitions {
         if (state == null || state.getPromoted())
             return invalid("The topic " + topic.name() + " is no read-only copy of the mirror " + mirror
                     + ", and may have records that exist only here.");
-        return batch.add(List.of(MetadataRecord.newBuilder()
-                .setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id)).build()));
+        return DeletionProtection.refuseDeletion(batch.image(), topic.name())
+.or(() -> batch.add(List.of(MetadataRecord.newBuilder()
+                .setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id)).build())));
     }
 
     private Optional<Refusal> forget(String topic) {
@@ -146,6 +148,11 @@ final class TopicTransitions {
             if (bounds.getBaseOffset() < 0 || bounds.getLogStartOffset() < 0
                     || bounds.getTruncationOffset() < 0)
                 return invalid("The bounds of a partition must not be negative.");
+            TopicImage truncated = bounds.hasTruncationOffset() ? topic(each.getTopicId()) : null;
+            Optional<Refusal> protection = truncated == null ? Optional.empty()
+                    : DeletionProtection.refuseDeletion(batch.image(), truncated.name());
+            if (protection.isPresent())
+                return protection;
             byTopic.computeIfAbsent(each.getTopicId(), _ -> new ArrayList<>()).add(each);
         }
         byTopic.forEach((id, ofTopic) -> {

@@ -88,6 +88,8 @@ public final class RegisterBrokerSweep implements Sweep {
         if (walk.isAtEnd()) {
             done = true;
             brokerEpoch = Math.max(registration.getBrokerEpoch(), image.brokers().lastEpoch() + 1);
+            if (!stoppedCleanly || lacksDirectory)
+                records.addAll(KeptPartitions.suspect(image, brokerId, lacksAll));
             records.add(MetadataRecord.newBuilder()
                     .setBrokerRegistered(registration.toBuilder().setBrokerEpoch(brokerEpoch))
                     .build());

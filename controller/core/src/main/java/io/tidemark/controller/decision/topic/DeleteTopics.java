@@ -14,6 +14,8 @@ import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.config.DeletionProtection;
+import io.tidemark.controller.decision.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,17 +53,18 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         Map<Object, Integer> times = new HashMap<>();
         all.forEach(each -> times.merge(identity(each), 1, Integer::sum));
         BoundedBatch batch = new BoundedBatch();
+ TopicConfigs configs = new TopicConfigs(image, context);
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
         Set<Object> reported = new HashSet<>();
         for (Resolved each : all) {
             Object identity = identity(each);
             if (times.getOrDefault(identity, 0) == 1)
-                response.responses().add(answer(each, delete(image, each, context, batch)));
+                response.responses().add(answer(each, delete(image, each, configs, context, batch)));
             else if (reported.add(identity))
                 response.responses().add(repeated(all.stream()
                         .filter(other -> identity(other).equals(identity)).toList()));
         }
-        return new ControllerResult<>(batch.records(), response);
+        return new ControllerResult<>(TopicPurges.withPurges(image, batch.records(), context), response);
     }
 
     /** Returns one response for all entries of the same topic, with the name and the id that they contain. */
@@ -102,7 +105,7 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         return name == null ? each.state().topicId() : name;
     }
 
-    private static Optional<Refusal> delete(ClusterImage image, Resolved each, DecisionContext context,
+    private static Optional<Refusal> delete(ClusterImage image, Resolved each, TopicConfigs configs, DecisionContext context,
             BoundedBatch batch) {
         boolean byName = each.state().name() != null;
         boolean byId = !each.state().topicId().equals(Uuid.ZERO_UUID);
@@ -117,13 +120,13 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         if (topic == null)
             return byName ? refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.")
                     : refused(Errors.UNKNOWN_TOPIC_ID, "No topic with this id exists.");
-        return context.quota().charge(topic.partitions().size()).or(() -> addDeletion(image, topic, batch));
+        return DeletionProtection.refuseDeletion(image, topic.name())
+.or(() -> context.quota().charge(topic.partitions().size()))
+.or(() -> addDeletion(image, topic, TopicPurges.deletion(image, topic, configs, context), batch));
     }
 
-    private static Optional<Refusal> addDeletion(ClusterImage image, TopicImage topic, BoundedBatch batch) {
-        TopicDeleted event = TopicDeleted.newBuilder().setTopicId(UuidValues.of(topic.id())).build();
-        List<MetadataRecord> records = new ArrayList<>(
-                List.of(MetadataRecord.newBuilder().setTopicDeleted(event).build()));
+    private static Optional<Refusal> addDeletion(ClusterImage image, TopicImage topic, MetadataRecord deletion, BoundedBatch batch) {
+ List<MetadataRecord> records = new ArrayList<>(List.of(deletion));
         MirrorChanged mirror = promotedFrom(image, topic);
         if (mirror != null) {
             if (image.mirrors().movedTopics(mirror.getName()).size() >= MAX_MOVED_TOPICS)

@@ -54,7 +54,7 @@ final class TopicCreation {
         this.image = image;
         this.context = context;
         configs = new TopicConfigs(image, context);
-        ids = new TopicIds(image.topics(), context.randomness(), context.attempts());
+        ids = new TopicIds(image.topics(), image.deletions(), context.randomness(), context.attempts());
         room = new ReplicaRoom(image, context);
     }
 
@@ -171,6 +171,9 @@ final class TopicCreation {
             return refused(Errors.INVALID_CONFIG,
                     RestoredTopic.CONFIG + " must be TOPICID:LEADEREPOCH, for a topic with"
                             + " remote.storage.enable; 'tidemark tier restore' sets it.");
+        if (image.deletions().isKept(restored.get().topicId()))
+            return refused(Errors.INVALID_CONFIG, "The topic was deleted here, and is still kept with all its records:"
+                    + " run 'tidemark topics undelete' instead.");
         return ids.isFree(restored.get().topicId()) ? Optional.empty()
                 : refused(Errors.INVALID_CONFIG,
                         "A topic already has the id " + restored.get().topicId() + ".");
@@ -184,7 +187,7 @@ final class TopicCreation {
         return MetadataRecord.newBuilder().setConfigChanged(event).build();
     }
 
-    private Optional<Refusal> refuseName(String name) {
+    Optional<Refusal> refuseName(String name) {
         Optional<String> problem = TopicNameRules.problem(name);
         if (problem.isPresent())
             return refused(Errors.INVALID_TOPIC_EXCEPTION, problem.get());

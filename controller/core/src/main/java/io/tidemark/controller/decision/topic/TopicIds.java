@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.topic;
 
+import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.port.Randomness;
@@ -17,12 +18,14 @@ import org.apache.kafka.common.Uuid;
  */
 final class TopicIds {
     private final TopicsImage topics;
+ private final DeletionsImage deletions;
     private final Randomness randomness;
     private final List<Long> attempts;
     private final Set<Uuid> drawn = new HashSet<>();
 
-    TopicIds(TopicsImage topics, Randomness randomness, List<Long> attempts) {
+    TopicIds(TopicsImage topics, DeletionsImage deletions, Randomness randomness, List<Long> attempts) {
         this.topics = topics;
+ this.deletions = deletions;
         this.randomness = randomness;
         this.attempts = attempts;
     }
@@ -31,7 +34,7 @@ final class TopicIds {
     Uuid next(String name) {
         Uuid id = attempts.isEmpty() ? version4(randomness.nextLong(), randomness.nextLong())
                 : derived(attempts.getLast(), name);
-        while (!isFree(id))
+        while (!isFree(id) || deletions.history(id) != null)
             id = version4(id.getMostSignificantBits(), id.getLeastSignificantBits() + 1);
         return take(id);
     }

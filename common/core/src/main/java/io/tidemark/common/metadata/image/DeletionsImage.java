@@ -1,0 +1,184 @@
+package io.tidemark.common.metadata.image;
+
+import io.tidemark.common.metadata.record.KeptReplicasSuspected;
+import io.tidemark.common.metadata.record.MarkerKept;
+import io.tidemark.common.metadata.record.PastDeletion;
+import io.tidemark.common.metadata.record.TopicHistory;
+import io.tidemark.common.metadata.record.TopicPurged;
+import io.tidemark.common.metadata.record.TopicUndeleted;
+import io.tidemark.common.metadata.record.UuidValue;
+import io.tidemark.common.metadata.record.UuidValues;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+/**
+ * The deleted topics that are kept, and what brokers and coordinators need to catch up with deletions that they missed.
+ *
+ * @param keptById the topics that can be undeleted
+ * @param histories the deletions of these topics, and of those that were undeleted
+ * @param idsByFormerName an index of the histories; no set is empty
+ * @param purged the histories of the last topics that were purged: the evidence for deleting their logs
+ */
+public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, TopicHistory> histories,
+        TreePMap<String, TreePSet<Uuid>> idsByFormerName, TreePMap<Uuid, TopicHistory> purged) {
+    public static final DeletionsImage EMPTY = new DeletionsImage(TreePMap.empty(), TreePMap.empty(),
+            TreePMap.empty(), TreePMap.empty());
+
+    /** Both bounds are part of the format: all nodes must forget the same entries. */
+    static final int MAX_PURGED = 5_000;
+    static final int MAX_DELETIONS_OF_A_TOPIC = 16;
+
+    /** The most transaction markers of all histories together. */
+    public static final int MAX_MARKERS = 50_000;
+
+    public @Nullable KeptTopic kept(Uuid id) {
+        return keptById.get(id);
+    }
+
+    /** All kept topics, the oldest deletion first. */
+    public List<KeptTopic> kept() {
+        return keptById.values().stream().sorted(Comparator.comparingLong(KeptTopic::deletedAtMs)).toList();
+    }
+
+    public boolean isKept(Uuid id) {
+        return keptById.containsKey(id);
+    }
+
+    public boolean isPurged(Uuid id) {
+        return purged.containsKey(id);
+    }
+
+    /** The history of a topic that is kept, undeleted or purged; null for any other. */
+    public @Nullable TopicHistory history(Uuid id) {
+        TopicHistory history = histories.get(id);
+        return history == null ? purged.get(id) : history;
+    }
+
+    /** The deletions of a topic, the oldest first. */
+    public List<PastDeletion> of(Uuid id) {
+        TopicHistory history = history(id);
+        return history == null ? List.of() : history.getDeletionsList();
+    }
+
+    /** The kept and the undeleted topics that were deleted under a name. */
+    public Set<Uuid> formerlyNamed(String name) {
+        return idsByFormerName.getOrDefault(name, TreePSet.empty());
+    }
+
+    /** Whether a marker would be the first of its producer after a deletion. */
+    public static boolean lacks(PastDeletion deletion, MarkerKept marker) {
+        return deletion.getName().equals(marker.getName()) && deletion.getMarkersList().stream()
+                .noneMatch(each -> each.getProducerId() == marker.getProducerId());
+    }
+
+    public boolean hasRoomForMarkers() {
+        return histories.values().stream().flatMap(each -> each.getDeletionsList().stream())
+                .mapToInt(PastDeletion::getMarkersCount).sum() < MAX_MARKERS;
+    }
+
+    DeletionsImage keep(KeptTopic topic) {
+        TopicHistory.Builder history = histories.getOrDefault(topic.id(), TopicHistory.getDefaultInstance())
+                .toBuilder().setTopicId(UuidValues.of(topic.id()))
+                .addDeletions(PastDeletion.newBuilder().setName(topic.name()).setAtMs(topic.deletedAtMs())
+                        .setPartitions(topic.topic().partitions().size()).setLeaderEpoch(topic.leaderEpoch()));
+        if (history.getDeletionsCount() > MAX_DELETIONS_OF_A_TOPIC)
+            history.removeDeletions(0);
+        return withKept(keptById.plus(topic.id(), topic)).with(history.build());
+    }
+
+    KeptTopic requireKept(UuidValue id) {
+        KeptTopic topic = kept(UuidValues.toUuid(id));
+        if (topic == null)
+            throw new ContradictingRecord("topic " + UuidValues.toUuid(id) + " is not among the kept ones");
+        return topic;
+    }
+
+    private TopicHistory.Builder requireHistory(UuidValue id) {
+        TopicHistory history = histories.get(UuidValues.toUuid(id));
+        if (history == null)
+            throw new ContradictingRecord("topic " + UuidValues.toUuid(id) + " is neither kept nor undeleted");
+        return history.toBuilder();
+    }
+
+    DeletionsImage undeleted(TopicUndeleted event) {
+        TopicHistory.Builder history = requireHistory(event.getTopicId());
+        history.getDeletionsBuilderList().getLast().setUndeletedAtMs(event.getAtMs());
+        return withKept(keptById.minus(UuidValues.toUuid(event.getTopicId()))).with(history.build());
+    }
+
+    DeletionsImage purge(TopicPurged event) {
+        TopicHistory.Builder history = requireHistory(event.getTopicId()).setPurge(event);
+        history.getDeletionsBuilderList().forEach(PastDeletion.Builder::clearMarkers);
+        DeletionsImage rest = withKept(keptById.minus(UuidValues.toUuid(event.getTopicId())));
+        if (purged.size() >= MAX_PURGED)
+            rest = rest.without(Collections.min(purged.entrySet(),
+                    Comparator.comparingLong(each -> each.getValue().getPurge().getAtMs())).getKey());
+        return rest.with(history.build());
+    }
+
+    /** An undeleted topic that is deleted for good counts as purged: a broker may still keep its logs. */
+    DeletionsImage deleted(Uuid id) {
+        return !histories.containsKey(id) ? this
+                : purge(TopicPurged.newBuilder().setTopicId(UuidValues.of(id))
+                        .setAtMs(of(id).getLast().getUndeletedAtMs()).setReason("it was deleted again").build());
+    }
+
+    /** A topic that is restored from remote storage may have the id of a purged one. */
+    DeletionsImage created(Uuid id) {
+        if (isKept(id))
+            throw new ContradictingRecord("a topic was created with the id of a kept one: " + id);
+        return isPurged(id) ? without(id) : this;
+    }
+
+    DeletionsImage suspected(KeptReplicasSuspected event) {
+        TreePMap<Uuid, KeptTopic> all = keptById;
+        for (KeptTopic each : keptById.values())
+            all = all.plus(each.id(), each.suspected(event));
+        return withKept(all);
+    }
+
+    DeletionsImage marked(MarkerKept event) {
+        TopicHistory.Builder history = requireHistory(event.getTopicId());
+        for (int i = 0; i < history.getDeletionsCount(); i++) {
+            if (lacks(history.getDeletions(i), event))
+                history.getDeletionsBuilder(i).addMarkers(event.toBuilder().clearTopicId().clearName());
+        }
+        return with(history.build());
+    }
+
+    DeletionsImage with(TopicHistory history) {
+        Uuid id = UuidValues.toUuid(history.getTopicId());
+        if (history.getDeletionsCount() == 0)
+            throw new IllegalArgumentException("the history of topic " + id + " has no deletion");
+        DeletionsImage rest = without(id);
+        if (history.hasPurge())
+            return new DeletionsImage(keptById, rest.histories, rest.idsByFormerName, purged.plus(id, history));
+        TreePMap<String, TreePSet<Uuid>> index = rest.idsByFormerName;
+        for (PastDeletion each : history.getDeletionsList())
+            index = index.plus(each.getName(), index.getOrDefault(each.getName(), TreePSet.empty()).plus(id));
+        return new DeletionsImage(keptById, histories.plus(id, history), index, rest.purged);
+    }
+
+    private DeletionsImage without(Uuid id) {
+        TreePMap<String, TreePSet<Uuid>> index = idsByFormerName;
+        for (PastDeletion each : of(id)) {
+            TreePSet<Uuid> left = index.getOrDefault(each.getName(), TreePSet.empty()).minus(id);
+            index = left.isEmpty() ? index.minus(each.getName()) : index.plus(each.getName(), left);
+        }
+        return new DeletionsImage(keptById, histories.minus(id), index, purged.minus(id));
+    }
+
+    private DeletionsImage withKept(TreePMap<Uuid, KeptTopic> topics) {
+        return new DeletionsImage(topics, histories, idsByFormerName, purged);
+    }
+
+    @Override
+    public String toString() {
+        return keptById.size() + " kept and " + purged.size() + " purged topics";
+    }
+}

@@ -1,0 +1,47 @@
+package io.tidemark.controller.service;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.DeletedTopicsResponse;
+import io.tidemark.controller.active.ControllerCommand;
+import io.tidemark.controller.call.CallStatus;
+import io.tidemark.controller.call.ForwardResponse;
+import io.tidemark.controller.decision.ControllerResult;
+import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.topic.ChangeDeletedTopic;
+/**
+ * A change of a deleted topic as a command, parsed when it is decided.
+ *
+ * @param body a {@link DeletedTopicsRequest}
+ */
+record ForwardedDeletedTopicChange(ByteString body) implements ControllerCommand<ForwardResponse> {
+    @Override
+    public ControllerResult<ForwardResponse> decide(ClusterImage image, DecisionContext context) {
+        try {
+            var result = ChangeDeletedTopic.decide(image, DeletedTopicsRequest.parseFrom(body), context);
+            return new ControllerResult<>(result.records(), answered(result.response()));
+        } catch (InvalidProtocolBufferException e) {
+            return ControllerResult.withoutRecords(refused("Failed to parse " + this + ": " + e.getMessage()));
+        }
+    }
+
+    static ForwardResponse refused(String why) {
+        return answered(ChangeDeletedTopic.refused(why).response());
+    }
+
+    private static ForwardResponse answered(DeletedTopicsResponse response) {
+        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.toByteString()).build();
+    }
+
+    @Override
+    public int requestBytes() {
+        return body.size();
+    }
+
+    @Override
+    public String toString() {
+        return "a change of a deleted topic";
+    }
+}

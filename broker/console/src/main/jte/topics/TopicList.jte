@@ -2,7 +2,7 @@
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
 @param TopicList view
-@template.ui.heading(title = "Topics", actions = @`<a class="button primary change needs-topic-create" href="topic-create">Create topic</a>`)
+@template.ui.heading(title = "Topics", actions = @`<a class="button" href="topics-deleted">Deleted topics</a> <a class="button primary change needs-topic-create" href="topic-create">Create topic</a>`)
 @template.ui.filter(here = view.topics().here(), more = @`
   <label class="check"><input type="checkbox" name="internal" checked="${view.withInternal()}">Internal topics</label>
 `)

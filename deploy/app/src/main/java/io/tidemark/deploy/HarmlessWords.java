@@ -12,7 +12,7 @@ final class HarmlessWords {
             "list", "metadata", "node", "offsets", "plan", "produce", "quickstart", "search", "status",
             "watch");
     private static final Pattern DESTRUCTIVE_OPTION = Pattern
-            .compile("--(yes|force|execute|permanent|discard|delete|remove|reset|unsafe).*");
+            .compile("--(yes|force|execute|permanent|purge|discard|delete|remove|reset|unsafe).*");
 
     private HarmlessWords() {}
 

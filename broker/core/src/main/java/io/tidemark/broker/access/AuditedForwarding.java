@@ -3,6 +3,8 @@ package io.tidemark.broker.access;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.DeletedTopicsResponse;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -21,6 +23,11 @@ record AuditedForwarding(Forwarding controllers, AuditLog audit) implements Forw
     public void forward(ApiKeys key, short version, ApiMessage body, String principal, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
         controllers.forward(key, version, body, principal, timeoutMs, logging("This broker", body, done));
+    }
+
+    @Override
+    public void changeDeletedTopic(DeletedTopicsRequest request, Consumer<DeletedTopicsResponse> done) {
+        controllers.changeDeletedTopic(request, done);
     }
 
     @Override

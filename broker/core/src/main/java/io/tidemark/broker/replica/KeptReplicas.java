@@ -12,8 +12,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 /**
@@ -54,6 +57,8 @@ final class KeptReplicas {
     private final RetentionGrace grace;
     /** Undeleted replicas that lack records. They stay closed until the controllers know it, so that none leads. */
     private final Set<TopicPartition> lost = new HashSet<>();
+    /** Completes when the I/O of the last round has ended; null once the broker stops. Used on any thread. */
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> moving = new AtomicReference<>(CompletableFuture.completedFuture(true));
     private ClusterImage image = ClusterImage.EMPTY;
     private boolean hasImage;
     private ChangedTopics waiting = new ChangedTopics();
@@ -149,6 +154,11 @@ final class KeptReplicas {
             waiting.names().add(topic.name());
     }
 
+    /** Moves no further logs, and runs a task once none is being moved. Safe on any thread. */
+    void stop(Runnable whenIdle) {
+        var _ = Objects.requireNonNullElse(moving.getAndSet(null), CompletableFuture.completedFuture(true)).thenRun(whenIdle);
+    }
+
     // ---- a round
 
     private void beginRound() {
@@ -161,7 +171,11 @@ final class KeptReplicas {
         Set<String> returning = round.ids().stream().map(target.topics()::topic).filter(Objects::nonNull)
                 .map(TopicImage::name).collect(Collectors.toSet());
         Countdown open = new Countdown(shards.size(), () -> onIo(() -> {
+            CompletableFuture<Boolean> moved = new CompletableFuture<>();
+            if (moving.updateAndGet(last -> last == null ? null : moved) == null)
+                return;
             moveLogs(round, target);
+            moved.complete(true);
             shard.dispatch(() -> endRound(returning), () -> {});
         }));
         Predicate<TopicIdPartition> isInTheWay = id -> round.ids().contains(id.topicId()) || returning.contains(id.topic());

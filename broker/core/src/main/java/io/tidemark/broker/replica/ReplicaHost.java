@@ -451,7 +451,9 @@ TopicImage topic = image.topics().topic(each.topic());
      * @param whenReleased runs, on any thread, once nothing uses their logs any more
      */
     public void stop(Runnable whenReleased) {
-        Countdown running = new Countdown(shards.size(), whenReleased);
+        Countdown running = new Countdown(shards.size() + (kept == null ? 0 : 1), whenReleased);
+ if (kept != null)
+ kept.stop(running::countDown);
         for (ShardReplicas each : shards)
             each.shard().execute(() -> each.stop(running::countDown));
     }

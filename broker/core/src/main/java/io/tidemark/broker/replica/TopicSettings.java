@@ -11,6 +11,7 @@ import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.replication.log.LogConfig;
 import java.util.Map;
@@ -52,6 +53,11 @@ public final class TopicSettings {
     public TopicConfig of(String topic) {
         return topic.isEmpty() ? defaults.forTopic(Map.of())
                 : defaults.forTopic(image.configs().of(ConfigResource.topic(topic)).values());
+    }
+
+    /** Returns the configuration that a deleted topic would have after an undelete. */
+    public TopicConfig of(KeptTopic topic) {
+        return defaults.forTopic(topic.config().values());
     }
 
     /** Converts a topic's configuration to that of a partition's log. */

@@ -9,11 +9,14 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.port.Disk;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.sim.FailingFaultHandler;
@@ -25,6 +28,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -121,6 +126,83 @@ class ReplicaHostTest {
         register();
         apply(Events.topic(after, "after"), partition(after));
         assertThat(store.lostLogs()).containsExactly(new TopicPartition("before", 0));
+    }
+
+    private void keepDeletedTopics() {
+        host.keepDeletedTopics(host.shards().getFirst().shard());
+        apply(Events.topic(FOUND, "orders"), partition(FOUND));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void topicsSwapTheirLogsWhetherOrNotTheBrokerSeesEachStep(boolean isAway) throws IOException {
+        keepDeletedTopics();
+        disk.open(DATA.resolve("orders-0/mark"), Disk.Mode.APPEND).close();
+        Uuid other = new Uuid(1, 3);
+        if (!isAway)
+            register();
+        apply(Events.topicKept(FOUND, 1), Events.topic(other, "orders"), partition(other));
+        apply(Events.topicUndeleted(FOUND, "old", 2));
+        if (isAway)
+            register();
+
+        assertThat(logs()).containsExactlyInAnyOrder("orders-0", "old-0");
+        assertThat(disk.names(DATA.resolve("old-0"))).contains("mark");
+        assertThat(hosted()).map(each -> each.id().topicId()).containsExactlyInAnyOrder(FOUND, other);
+    }
+
+    @Test
+    void aPurgeThatTheBrokerHasMissedDeletesTheLog() throws IOException {
+        keepDeletedTopics();
+        apply(Events.topicKept(FOUND, 1), Events.topicPurged(FOUND, 2));
+        register();
+
+        assertThat(logs()).singleElement().asString().endsWith("-delete");
+    }
+
+    @Test
+    void aKeptLogThatTheMetadataDoesNotKnowStays() throws IOException {
+        store.kept().keep(Set.of("orders"), Set.of(FOUND), _ -> false);
+        host.keepDeletedTopics(host.shards().getFirst().shard());
+        Uuid other = new Uuid(1, 3);
+        apply(Events.topic(other, "orders"), partition(other), Events.topicKept(other, 1), Events.topicPurged(other, 2));
+        register();
+
+        assertThat(logs()).singleElement().asString().endsWith("-kept");
+    }
+
+    @Test
+    void anUndeletedReplicaWithoutItsLogStaysClosedUntilTheLossIsReported() throws IOException {
+        keepDeletedTopics();
+        register();
+        apply(Events.topicKept(FOUND, 1));
+        disk.rename(DATA.resolve(logs().getFirst()), DATA.resolve("away"));
+        apply(Events.topicUndeleted(FOUND, "orders", 2));
+        assertThat(hosted()).isEmpty();
+
+        store.acknowledgeLostLog(new TopicPartition("orders", 0));
+        apply();
+        assertThat(hosted()).hasSize(1);
+    }
+
+    @Test
+    void theTimeOfTheDeletionDoesNotCountTowardsRetention() {
+        keepDeletedTopics();
+        register();
+        long nowMs = scheduler.clock().wallMs();
+        apply(Events.config(ConfigResourceType.TOPIC, "orders", Map.of("retention.ms", "30000")), Events.topicKept(FOUND, nowMs - 500_000));
+        apply(Events.topicUndeleted(FOUND, "orders", nowMs));
+        assertThat(hosted().getFirst().log().config().retention().ms()).isEqualTo(530_000);
+
+        scheduler.runForMs(RetentionGrace.CHECK_MS, 100_000);
+        assertThat(hosted().getFirst().log().config().retention().ms()).isEqualTo(30_000);
+    }
+
+    private List<Partition> hosted() {
+        List<Partition> found = new ArrayList<>();
+        host.collect(ShardReplicas::partitions, found::addAll);
+        apply();
+        return found;
     }
 
     private void register() {

@@ -6,6 +6,7 @@ import io.tidemark.broker.coordinator.CoordinatorRuntime.Query;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.QueryCallback;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.Request;
 import io.tidemark.broker.group.budget.GroupBudgets;
+import io.tidemark.broker.group.offset.OffsetPlaces;
 import io.tidemark.broker.group.share.ShareStateRequest;
 import io.tidemark.broker.group.share.StateCalls;
 import io.tidemark.broker.group.state.GroupKeys;
@@ -24,6 +25,7 @@ import io.tidemark.common.metadata.image.TopicDelta;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -31,7 +33,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
@@ -122,16 +126,26 @@ public final class GroupCoordinators {
         runtime.committedStates(done);
     }
 
-    /** Deletes what is stored about deleted topics, so that a new topic with the same name starts without any. */
+    /** Passes on a lazy stream of the deleted topics that have offsets here, for a thread that may take long. */
+    public void keptTopics(Consumer<Stream<Uuid>> done) {
+        committedStates((states, _) -> done.accept(states.stream().flatMap(each -> OffsetPlaces.hiddenTopics(each.state()))));
+    }
+
+    /** Deletes or hides what is stored about deleted topics, so that a new topic with the same name starts without any. */
     public void onDelta(ClusterDelta delta) {
-        boolean hasDeleted = false;
+        boolean hasDeleted = !delta.purgedTopics().isEmpty();
+ Map<String, Uuid> kept = new HashMap<>();
         for (TopicDelta topic : delta.topics().values()) {
             TopicImage deleted = topic.after() == null ? topic.before() : null;
             hasDeleted |= deleted != null;
-            if (deleted != null)
+            if (deleted != null && delta.after().deletions().isKept(deleted.id()))
+ kept.put(deleted.name(), deleted.id());
+ else if (deleted != null)
                 runtime.submitToAll((machine, step) -> machine.offsets().deletions()
                         .topicDeleted(deleted.name(), deleted.id(), step));
         }
+        if (delta.deletionsChanged() && (hasDeleted || !delta.topics().isEmpty()))
+            runtime.submitToAll((machine, step) -> machine.offsets().moves().onChange(kept, step));
         if (hasDeleted)
             runtime.submitToAll((machine, step) -> machine.shares().cleanUp(step));
     }

@@ -56,7 +56,7 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
         streams = new StreamsGroups(metadata, classic, budgets);
         shares = new ShareGroups(metadata, classic, states, budgets);
         offsets = new Offsets(settings, new MembersOfAllKinds(classic, consumers, streams), budgets,
-                topicId -> metadata.get().mirrors().isReadOnly(topicId));
+                topicId -> metadata.get().mirrors().isReadOnly(topicId), metadata);
     }
 
     public ClassicGroups classic() {

@@ -5,10 +5,12 @@ import io.tidemark.broker.coordinator.CoordinatorRuntime.QueryCallback;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.TopicSettings;
+import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.TopicDelta;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Backoff;
@@ -86,8 +88,12 @@ public final class CatalogJob {
     public void onDelta(ClusterDelta delta) {
         for (TopicDelta each : delta.topics().values()) {
             TopicImage gone = each.after() == null ? each.before() : null;
-            if (gone != null && mayHaveObjects(gone))
+            if (gone != null && !delta.after().deletions().isKept(gone.id()) && mayHaveObjects(settings.of(gone.name())))
                 deleted.add(gone);
+        }
+        for (KeptTopic each : delta.purgedTopics()) {
+            if (mayHaveObjects(settings.of(each)))
+                deleted.add(each.topic());
         }
         settings = ports.images.settings();
         if (hasStarted && delta.before().brokers().all().size() == 1
@@ -96,9 +102,8 @@ public final class CatalogJob {
         startIfRegistered();
     }
 
-    private boolean mayHaveObjects(TopicImage topic) {
-        return settings.of(topic.name()).get(TopicKeys.REMOTE_STORAGE_ENABLE)
-                || settings.of(topic.name()).get(TopicKeys.REMOTE_LOG_DELETE_ON_DISABLE);
+    private static boolean mayHaveObjects(TopicConfig topic) {
+        return topic.get(TopicKeys.REMOTE_STORAGE_ENABLE) || topic.get(TopicKeys.REMOTE_LOG_DELETE_ON_DISABLE);
     }
 
     private void passIn(long ms) {

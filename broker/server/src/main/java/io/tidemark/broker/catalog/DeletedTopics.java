@@ -64,7 +64,8 @@ final class DeletedTopics {
     void pass(Supplier<ClusterImage> images) throws IOException {
         for (int left = count.get(); left > 0; left--) {
             Deleted topic = waiting.element();
-            boolean isDone = images.get().topics().topic(topic.id) != null || visit(topic);
+            ClusterImage image = images.get();
+ boolean isDone = image.topics().topic(topic.id) != null || image.deletions().isKept(topic.id) || visit(topic);
             waiting.remove();
             if (isDone)
                 count.decrementAndGet();

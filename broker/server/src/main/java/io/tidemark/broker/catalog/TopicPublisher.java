@@ -3,6 +3,7 @@ package io.tidemark.broker.catalog;
 import io.tidemark.broker.replica.TopicSettings;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.JsonObject;
@@ -34,6 +35,10 @@ final class TopicPublisher {
                 inUse.add(topic.id().toString());
             if (usesStore || descriptions.isListed(topic.id()))
                 publish(CatalogTopic.of(topic, image, settings.of(topic.name())));
+        }
+        for (KeptTopic each : image.deletions().kept()) {
+            if (settings.of(each).get(TopicKeys.REMOTE_STORAGE_ENABLE))
+                inUse.add(each.id().toString());
         }
         beat(new CatalogHeartbeat(JsonObject.FORMAT, image.clusterId(), nowMs, intervalMs, inUse));
     }

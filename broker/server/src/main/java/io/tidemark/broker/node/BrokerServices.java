@@ -10,6 +10,7 @@ import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
 import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.coordinator.CoordinatorService;
+import io.tidemark.broker.deleted.DeletedTopicService;
 import io.tidemark.broker.group.api.GroupService;
 import io.tidemark.broker.mirror.MirrorService;
 import io.tidemark.broker.mirror.port.MirrorController;
@@ -35,9 +36,11 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.StateKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -89,6 +92,8 @@ final class BrokerServices {
         Collections.addAll(services, status, quotas,
                 new ThrottleStatus(quotas.requests(), network.addressQuotas()),
                 new DiskService(context, replicas.host()),
+ new DeletedTopicService(broker, context.store(), context.environment().disk(),
+ Map.of(StateKind.OFFSETS, groups.coordinators()::keptTopics, StateKind.SHARES, share.coordinators()::storedTopics)),
                 new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
                 new RecordService(broker, transactions.verifier(), registry.validation(),
                         ValidationThreads.of(Runtime.getRuntime().availableProcessors(),

@@ -7,6 +7,8 @@ import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.CordonConfig;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.DeletedTopicsResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +69,11 @@ final class StoreCheck implements Forwarding {
             Consumer<Outcome<ApiMessage>> done) {
         check(key, version, body, done,
                 () -> controllers.forward(key, version, body, principal, timeoutMs, done));
+    }
+
+    @Override
+    public void changeDeletedTopic(DeletedTopicsRequest request, Consumer<DeletedTopicsResponse> done) {
+        controllers.changeDeletedTopic(request, done);
     }
 
     @Override

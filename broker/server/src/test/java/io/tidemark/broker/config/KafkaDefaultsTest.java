@@ -62,7 +62,7 @@ class KafkaDefaultsTest {
             "auto.replica.rebalance.enable", "controller.listener.tls", "health.listener",
             "http.listener", "http.security.listener.name", "http.allowed.hosts",
             "initial.scram.credentials", "leader.imbalance.per.broker.percentage", "log.dir.max.dirty.bytes",
-            "log.dir.reserve.bytes",
+            "log.dir.reserve.bytes", "deleted.topic.retention.ms", "deleted.topic.max.count",
             "log.scrub.bytes.per.second", "metrics.listener", "remote.log.backlog.max.disk.percent",
             "remote.log.backlog.policy", "remote.log.storage.s3.endpoint",
             "remote.log.storage.s3.path.style.access", "remote.log.storage.s3.region",
@@ -191,7 +191,7 @@ class KafkaDefaultsTest {
         assertThat(TopicKeys.all().stream().filter(ConfigKey::isOwn).map(ConfigKey::name)).containsExactly(
                 "confluent.key.schema.validation", "confluent.key.subject.name.strategy",
                 "confluent.schema.validation.context.name", "confluent.value.schema.validation",
-                "confluent.value.subject.name.strategy", "schema.payload.validation");
+                "confluent.value.subject.name.strategy", "deletion.protection.enable", "schema.payload.validation");
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.tidemark.common.mirror.MirroredTopicDescription;
 import io.tidemark.common.status.ClientsRequest;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.Delegation;
+import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.NodeStatusRequest;
@@ -132,6 +133,31 @@ class EveryOperationAccessTest {
             return request.addRepeatedField(field, "open").build();
         return request.setField(field, field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN ? true
                 : request.newBuilderForField(field).build()).build();
+    }
+
+    @Test
+    void anUndeleteNeedsDeleteAndCreateAndUnderAnotherNameAlsoRead() {
+        NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
+        AccessRight delete = GrantedRights.onTopic(AclOperation.DELETE, SECRET);
+        AccessRight create = GrantedRights.onTopic(AclOperation.CREATE, "mine");
+        request.getDeletedTopicsBuilder().setTopic(SECRET).setPurgeBecause("");
+        assertThat(ask(request.build(), create).getMissingRight()).contains("may not Delete");
+
+        request.getDeletedTopicsBuilder().setUndeleteAs("mine");
+        assertThat(ask(request.build(), create).getMissingRight()).contains("may not Delete");
+        assertThat(ask(request.build(), delete).getMissingRight()).contains("may not Create");
+        assertThat(ask(request.build(), delete, create).getMissingRight()).contains("may not Read");
+        ask(request.build(), delete, create, GrantedRights.onTopic(AclOperation.READ, SECRET));
+        assertThat(audited).singleElement().asString().contains("undeletes topic " + SECRET, "as mine");
+    }
+
+    @Test
+    void onlyTheDeletedTopicsThatTheClientMayDescribeAreListed() {
+        for (String each : List.of("open", "gone"))
+            complete.getDeletedTopicsBuilder().addTopicsBuilder().setTopic(each);
+        NodeStatusRequest request = NodeStatusRequest.newBuilder().setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)).build();
+
+        assertThat(ask(request, ON_OPEN).toString()).contains("open").doesNotContain("gone");
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.tidemark.broker.transaction.api.EndTxnApi;
 import io.tidemark.broker.transaction.api.InitProducerIdApi;
 import io.tidemark.broker.transaction.api.ProducerIdBlocks;
 import io.tidemark.broker.transaction.api.WriteTxnMarkersApi;
+import io.tidemark.broker.transaction.coordinator.DeletedTopicMarkers;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import io.tidemark.broker.transaction.partition.MarkerAppends;
 import io.tidemark.broker.transaction.partition.MarkerSender;
@@ -84,7 +85,7 @@ final class TransactionServer {
         TransactionCoordinators transactions = new TransactionCoordinators(config, incarnation.replicas,
                 images, clock, io, withLateDuplicates(new MarkerSender(images, peers())),
                 callback -> incarnation.first().schedule(1, () -> callback.accept(producerIds.getAsLong())),
-                MemoryBudgets.unlimited());
+                MemoryBudgets.unlimited(), new DeletedTopicMarkers(images, (_, _) -> {}));
         requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier, (_, _) -> {
             throw new AssertionError("no simulated topic validates schemas");
         }, SpareThreads.NONE));

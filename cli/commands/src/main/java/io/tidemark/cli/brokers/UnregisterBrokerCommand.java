@@ -5,6 +5,7 @@ import io.tidemark.cli.cluster.ClusterWait;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.plan.ObservedLayout;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.time.Duration;
@@ -47,6 +48,7 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
         if (mayBeAbsent && BrokerSummary.of(observed).stream().noneMatch(each -> each.id() == id))
             return absent;
         check(BrokersCommand.find(observed, id));
+ warnOfDeletedTopics(client);
         if (isDryRun)
             return "This would unregister broker " + id;
         try {
@@ -57,6 +59,14 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
                 return absent;
             throw e;
         }
+    }
+
+    /** A drain does not move their replicas. */
+    private void warnOfDeletedTopics(ClusterClient client) throws CommandException {
+        long kept = DeletedTopicsClient.open(client).all().stream().filter(each -> each.brokers().contains(id)).count();
+        if (kept > 0)
+            err().println("Broker %d has replicas of %s; once it is unregistered, an undelete relies on their other replicas"
+                    .formatted(id, ConsoleText.count(kept, "deleted topic")));
     }
 
     private void check(BrokerSummary broker) throws CommandException {

@@ -2,6 +2,7 @@ package io.tidemark.cli.perf;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.SystemRandomness;
 import java.io.PrintWriter;
@@ -97,6 +98,7 @@ final class MeasuredTopic implements AutoCloseable {
             return;
         try {
             clusterClient.await(clusterClient.admin().deleteTopics(List.of(name)).all());
+ DeletedTopicsClient.purgeIfKept(clusterClient, name);
         } catch (CommandException e) {
             err.println("The topic '%s' is still there (%s); 'tidemark topics delete %s --yes' deletes it"
                     .formatted(name, e.getMessage(), name));

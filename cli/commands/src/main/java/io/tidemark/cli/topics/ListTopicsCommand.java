@@ -3,12 +3,16 @@ package io.tidemark.cli.topics;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletedTopicSummary;
+import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.cluster.MetadataFreshness;
 import io.tidemark.common.admin.cluster.TopicSummary;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -21,12 +25,17 @@ final class ListTopicsCommand extends ConnectingCommand {
     @Option(names = "--internal", description = "Include internal topics.")
     private boolean internal;
 
+ @Option(names = "--deleted", description = "List the deleted topics that can be undeleted instead.")
+ private boolean deleted;
+
     @Option(names = "--json", description = "One JSON object per line for each topic.")
     private boolean json;
 
     @Override
     public Integer call() throws CommandException {
-        List<TopicSummary> topics;
+        if (deleted)
+ return listDeleted();
+List<TopicSummary> topics;
         MetadataFreshness freshness;
         try (ClusterClient clusterClient = options.connect()) {
             freshness = clusterClient.checkFreshness();
@@ -38,6 +47,30 @@ final class ListTopicsCommand extends ConnectingCommand {
             print(topics, out());
         freshness.require();
         return 0;
+    }
+
+    private int listDeleted() throws CommandException {
+        List<DeletedTopicSummary> topics;
+        MetadataFreshness freshness;
+        try (ClusterClient clusterClient = options.connect()) {
+            freshness = clusterClient.checkFreshness();
+            topics = DeletedTopicsClient.open(clusterClient).all();
+        }
+        if (json) {
+            topics.forEach(new JsonLines(out())::write);
+        } else {
+            Table table = new Table("TOPIC", "ID", "PARTITIONS", "DELETED", "KEPT UNTIL", "NAME");
+            topics.forEach(each -> table.row(each.topic(), each.id(), each.partitions(), time(each.deletedAtMs()),
+                    time(each.keptUntilMs()), each.nameTaken() ? "taken" : "free"));
+            table.print(out(), "");
+            out().println(topics.isEmpty() ? "No deleted topics" : ConsoleText.count(topics.size(), "deleted topic"));
+        }
+        freshness.require();
+        return 0;
+    }
+
+    private static String time(long epochMs) {
+        return Instant.ofEpochMilli(epochMs).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     private List<TopicSummary> read(ClusterClient clusterClient) throws CommandException {

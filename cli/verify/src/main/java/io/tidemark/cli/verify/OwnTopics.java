@@ -4,6 +4,7 @@ import io.tidemark.cli.verify.workload.Tally;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.PollingPause;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -67,8 +68,13 @@ final class OwnTopics implements AutoCloseable {
         for (String each : tally.groups())
             delete("group", each, () -> deleteGroup(each), GroupIdNotFoundException.class);
         for (String each : names)
-            delete("topic", each, () -> cluster.await(cluster.admin().deleteTopics(List.of(each)).all()),
+            delete("topic", each, () -> deleteTopic(each),
                     UnknownTopicOrPartitionException.class);
+    }
+
+    private void deleteTopic(String name) throws CommandException {
+        cluster.await(cluster.admin().deleteTopics(List.of(name)).all());
+        DeletedTopicsClient.purgeIfKept(cluster, name);
     }
 
     private void deleteGroup(String name) throws CommandException {

@@ -258,7 +258,7 @@ public final class ControllerNode implements AutoCloseable {
         ToolGateway gateway = new ToolGateway(shard(), port, calls, committed);
         shard().execute(() -> pulls.balance(balance));
         observe(pulls, gateway, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
-                tokenExpiry(config, active), topicPurges(active), balance);
+                tokenExpiry(config, active), topicPurges(active, clock), balance);
         return gateway;
     }
 
@@ -437,9 +437,9 @@ public final class ControllerNode implements AutoCloseable {
         }
     }
 
-    private PeriodicSweep topicPurges(QuorumController active) {
+    private PeriodicSweep topicPurges(QuorumController active, Clock clock) {
         return new PeriodicSweep(shard(), active, TopicPurges.INTERVAL_MS,
-                () -> active.committed().deletions().keptById().isEmpty() ? null : new TopicPurges());
+                () -> active.committed().deletions().keptById().isEmpty() ? null : new TopicPurges(clock.agreedMs()));
     }
 
     /** Removes expired delegation tokens. */

@@ -74,11 +74,13 @@ final class RestoreCommand extends StoreCommand {
         for (String each : named)
             chosen.add(stored.named(each));
         for (CatalogTopic each : named.isEmpty() ? stored.all() : List.<CatalogTopic>of()) {
-            if (each.usesStore() && !stored.isInCluster(each.topicId()))
+            if (each.usesStore() && !stored.isInCluster(each.topicId()) && !stored.isKept(each.topicId()))
                 chosen.add(stored.named(each.name()));
         }
         for (CatalogTopic each : chosen) {
-            Optional<String> user = stored.userOf(each.id(), each.name());
+            if (stored.isKept(each.topicId()))
+ throw new CommandException("This cluster keeps the deleted topic '%s'; 'tidemark topics undelete' brings all of it back".formatted(each.name()));
+Optional<String> user = stored.userOf(each.id(), each.name());
             if (user.isPresent() && !isForced && !stored.isInCluster(each.topicId()))
                 throw new CommandException(
                         user.get()

@@ -6,6 +6,8 @@ import io.tidemark.broker.catalog.CatalogTopic;
 import io.tidemark.broker.catalog.WriterLease;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletedTopicSummary;
+import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.port.SystemClock;
@@ -17,10 +19,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.jspecify.annotations.Nullable;
 
 /** The topics that the store describes, and which cluster has each of them now. */
 final class StoredTopics {
@@ -29,6 +34,7 @@ final class StoredTopics {
     private final List<CatalogTopic> topics;
     private final Collection<CatalogHeartbeat> heartbeats;
     private final Map<Uuid, Boolean> inCluster = new HashMap<>();
+ private @Nullable Set<String> keptIds;
 
     /** @param problems gets a sentence for each object that cannot be used */
     StoredTopics(ClusterClient cluster, Catalog catalog, Consumer<String> problems) throws IOException {
@@ -73,6 +79,13 @@ final class StoredTopics {
             inCluster.put(topicId, known);
         }
         return known;
+    }
+
+    /** Returns whether the cluster has deleted a topic, and can still undelete it. */
+    boolean isKept(Uuid topicId) throws CommandException {
+        if (keptIds == null)
+            keptIds = DeletedTopicsClient.open(cluster).all().stream().map(DeletedTopicSummary::id).collect(Collectors.toSet());
+        return keptIds.contains(topicId.toString());
     }
 
     /** Returns the lease of the broker that has claimed a partition's folder. */

@@ -24,7 +24,7 @@ final class ModuleDependencies {
             Map.entry("port", Set.of()), //
             Map.entry("id", Set.of("port")), //
             Map.entry("mirror", Set.of("metadata")), //
-            Map.entry("status", Set.of("mirror")), //
+            Map.entry("status", Set.of("mirror", "metadata")), //
             Map.entry("wire", Set.of("port", "id", "status")), //
             Map.entry("text", Set.of()), //
             Map.entry("schema", Set.of("text")), //

@@ -10,6 +10,7 @@ import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.cluster.TopicLogs;
 import io.tidemark.common.admin.cluster.TopicLogs.LogTotals;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ public final class TopicLifecyclePages {
 
     public record AddPartitionsForm(TopicDescription topic) implements View {}
 
-    public record DeleteTopicForm(TopicDescription topic, LogTotals totals) implements View {}
+    public record DeleteTopicForm(TopicDescription topic, LogTotals totals, long keptMs) implements View {}
 
     private TopicLifecyclePages() {}
 
@@ -40,6 +41,7 @@ public final class TopicLifecyclePages {
         routes.action("topic-grow", TopicLifecyclePages::addPartitions);
         routes.page("topic-delete", TopicLifecyclePages::previewDeletion);
         routes.action("topic-delete", TopicLifecyclePages::delete);
+ DeletedTopicPages.addTo(routes);
     }
 
     private static PageResult create(Visit visit) throws CommandException {
@@ -74,7 +76,8 @@ public final class TopicLifecyclePages {
     private static PageResult previewDeletion(Visit visit) throws CommandException {
         TopicDescription topic = visit.cluster().topic(visit.require("name"), AclOperation.DELETE);
         return new FullPage(MenuItem.TOPICS, "Delete topic",
-                new DeleteTopicForm(topic, TopicLogs.read(visit.cluster(), List.of(topic)).totals(topic)));
+                new DeleteTopicForm(topic, TopicLogs.read(visit.cluster(), List.of(topic)).totals(topic),
+ DeletedTopicsClient.open(visit.cluster()).retentionMs(topic.name())));
     }
 
     /** Deletes the topic that was shown, and not one that has taken its name since. */
@@ -87,6 +90,8 @@ public final class TopicLifecyclePages {
                     "Nothing was deleted: the topic has been created again since this page was loaded");
         cluster.await(
                 cluster.admin().deleteTopics(TopicCollection.ofTopicIds(List.of(topic.topicId()))).all());
-        return new SeeOther(Href.to("topics"), "Deleted " + topic.name());
+        if (visit.flag("purge"))
+ DeletedTopicsClient.open(cluster).purgeDeleted(topic);
+return new SeeOther(Href.to("topics"), "Deleted " + topic.name());
     }
 }

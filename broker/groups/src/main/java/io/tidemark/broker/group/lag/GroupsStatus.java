@@ -95,11 +95,12 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
         });
     }
 
-    private static Stream<String> readers(GroupsState state, String topic) {
+    private Stream<String> readers(GroupsState state, String topic) {
+ TopicImage known = broker.images().get().topics().topic(topic);
         return state.groupIds().stream().filter(id -> {
             StoredShareGroup share = state.shareGroup(id);
             return share == null ? state.offsets(id).ofTopics(topic::equals).iterator().hasNext()
-                    : share.states().names().containsValue(topic);
+                    : known != null && share.states().names().containsKey(known.id());
         });
     }
 

@@ -14,6 +14,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupRecord.OffsetCommitted;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -42,9 +44,11 @@ public final class OffsetCommits {
     private final GroupMembers members;
     private final GroupBudgets budgets;
     private final Predicate<Uuid> isMirrored;
+ private final Supplier<ClusterImage> images;
 
     OffsetCommits(int metadataMaxBytes, GroupMembers members, GroupBudgets budgets,
-            Predicate<Uuid> isMirrored) {
+            Predicate<Uuid> isMirrored, Supplier<ClusterImage> images) {
+ this.images = images;
         this.isMirrored = isMirrored;
         this.metadataMaxBytes = metadataMaxBytes;
         this.members = members;
@@ -121,6 +125,9 @@ public final class OffsetCommits {
             return refused.contains(new TopicPartition(topic, partition.partitionIndex())) ? overBudget
                     : ofAppend;
         }));
+        List<GroupRecord> displaced = new OffsetPlaces(images.get()).displacedBy(admitted, step.newest());
+        if (!displaced.isEmpty())
+            step.appendInParts(displaced, (_, _) -> {});
         if (admitted.isEmpty())
             respond.accept(Errors.NONE);
         else

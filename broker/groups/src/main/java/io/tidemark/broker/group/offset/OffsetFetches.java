@@ -7,6 +7,7 @@ import io.tidemark.broker.group.state.GroupsState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -40,7 +41,7 @@ final class OffsetFetches {
      *
      * @param isStable whether only stable offsets are requested
      */
-    static OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup request, boolean isStable,
+    static OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup request, boolean isStable, OffsetPlaces places,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         String groupId = request.groupId();
         GroupsState committed = step.committed();
@@ -48,8 +49,9 @@ final class OffsetFetches {
         Predicate<TopicPartition> isPending = partition -> committed.pendingOffsets(groupId)
                 .containsKey(partition)
                 || step.newest().pendingOffsets(groupId).containsKey(partition);
-        OffsetFetches fetches = new OffsetFetches(committed.offsets(groupId),
-                isStable ? isPending : _ -> false);
+        Set<TopicPartition> arriving = places.pendingTargets(groupId, committed);
+        OffsetFetches fetches = new OffsetFetches(places.view(groupId, committed.offsets(groupId)),
+                isStable ? isPending.or(arriving::contains) : _ -> false);
         return new OffsetFetchResponseGroup().setGroupId(groupId)
                 .setTopics(request.topics() == null ? fetches.all() : fetches.requested(request.topics()));
     }
@@ -58,7 +60,9 @@ final class OffsetFetches {
     private List<OffsetFetchResponseTopics> all() {
         List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         offsets.forEach((partition, offset) -> {
-            if (topics.isEmpty() || !topics.getLast().name().equals(partition.topic()))
+            if (OffsetPlaces.isHidden(partition.topic()))
+ return;
+if (topics.isEmpty() || !topics.getLast().name().equals(partition.topic()))
                 topics.add(new OffsetFetchResponseTopics().setName(partition.topic()));
             topics.getLast().partitions().add(response(partition, offset));
         });
@@ -72,7 +76,7 @@ final class OffsetFetches {
                     .setTopicId(topic.topicId());
             for (int number : topic.partitionIndexes()) {
                 TopicPartition partition = new TopicPartition(topic.name(), number);
-                CommittedOffset offset = offsets.get(partition);
+                CommittedOffset offset = OffsetPlaces.isHidden(topic.name()) ? null : offsets.get(partition);
                 response.partitions().add(response(partition,
                         offset != null && isOfTopic(offset, topic.topicId()) ? offset : null));
             }

@@ -26,7 +26,8 @@ import org.apache.kafka.common.Uuid;
  * <p>An offset does not expire while the partition has a pending transactional offset, which a tombstone would delete,
  * too.
  *
- * <p>Nor does it expire while its topic is mirrored: the source may be gone, with the only other copy.
+ * <p>Nor does it expire while its topic is mirrored: the source may be gone, with the only other copy. Nor while its topic is
+ * deleted and kept.
  *
  * <p>Old clients could set the expiration with the commit.
  */
@@ -35,12 +36,12 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
 
     private final long retentionMs;
     private final GroupMembers members;
-    private final Predicate<Uuid> isMirrored;
+    private final Predicate<Uuid> isExempt;
 
-    OffsetRetention(long retentionMs, GroupMembers members, Predicate<Uuid> isMirrored) {
+    OffsetRetention(long retentionMs, GroupMembers members, Predicate<Uuid> isExempt) {
         this.retentionMs = retentionMs;
         this.members = members;
-        this.isMirrored = isMirrored;
+        this.isExempt = isExempt;
     }
 
     @Override
@@ -69,7 +70,7 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
             if (tombstones.size() == maxOffsets)
                 return tombstones;
             if (isExpired(entry.getValue(), emptySinceMs, nowMs)
-                    && !isMirrored.test(entry.getValue().topicId())
+                    && !isExempt.test(entry.getValue().topicId())
                     && !state.pendingOffsets(groupId).containsKey(entry.getKey())
                     && !(isInUse && members.isSubscribed(groupId, entry.getKey().topic())))
                 tombstones.add(new GroupRecord.OffsetDeleted(groupId, entry.getKey()));

@@ -7,7 +7,9 @@ import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
@@ -21,16 +23,20 @@ public final class Offsets {
     private final GroupMembers members;
     private final OffsetCommits commits;
     private final OffsetDeletions deletions;
+ private final Supplier<ClusterImage> images;
+ private final KeptOffsetMoves moves;
     private final RecordExpiry<GroupsState, GroupRecord> expiry;
 
     /** @param isMirrored whether the topic with this id is a read-only copy */
     public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets,
-            Predicate<Uuid> isMirrored) {
+            Predicate<Uuid> isMirrored, Supplier<ClusterImage> images) {
+ this.images = images;
+ this.moves = new KeptOffsetMoves(images);
         this.members = members;
-        this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets, isMirrored);
+        this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets, isMirrored, images);
         this.deletions = new OffsetDeletions(members);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
-                new OffsetRetention(settings.offsetsRetentionMs(), members, isMirrored));
+                new OffsetRetention(settings.offsetsRetentionMs(), members, isMirrored.or(id -> images.get().deletions().isKept(id))));
     }
 
     public OffsetCommits commits() {
@@ -41,13 +47,18 @@ public final class Offsets {
         return deletions;
     }
 
-    public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
+    public KeptOffsetMoves moves() {
+ return moves;
+}
+
+public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
         expiry.begin(step);
+ moves.begin(step);
     }
 
     /** Handles a timer of this class; returns false for any other timer. */
     public boolean onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
-        return expiry.onTimer(name, step) || deletions.onTimer(name, step);
+        return expiry.onTimer(name, step) || deletions.onTimer(name, step) || moves.onTimer(name, step);
     }
 
     /**
@@ -64,7 +75,7 @@ public final class Offsets {
                         : members.mayFetch(request.groupId(),
                                 new GroupMembers.Committer(request.memberId(), null, request.memberEpoch()),
                                 step);
-        return error == Errors.NONE ? OffsetFetches.fetch(request, isStable, step)
+        return error == Errors.NONE ? OffsetFetches.fetch(request, isStable, new OffsetPlaces(images.get()), step)
                 : new OffsetFetchResponseData.OffsetFetchResponseGroup().setGroupId(request.groupId())
                         .setErrorCode(error.code());
     }

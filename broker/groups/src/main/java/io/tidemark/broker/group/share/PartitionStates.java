@@ -10,6 +10,7 @@ import io.tidemark.broker.group.state.StoredStates;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import java.util.HashMap;
@@ -149,16 +150,16 @@ final class PartitionStates {
 
     /**
      * Deletes the states of topics that do not exist any more, and those whose deletion was not completed. The metadata
-     * of a coordinator is never older than its log, so that a topic that is missing there has been deleted.
+     * of a coordinator is never older than its log, so a topic that is neither there nor kept is gone for good.
      */
     void cleanUp(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
         StoredShareGroup group = step.newest().shareGroup(groupId);
         if (group == null || jobs.isRunning(groupId))
             return;
         StoredStates states = group.states();
-        TopicsImage topics = metadata.get().topics();
-        Set<Uuid> obsolete = new HashSet<>(states.all().topicIds());
-        obsolete.removeIf(each -> topics.topic(each) != null);
+        ClusterImage image = metadata.get();
+ Set<Uuid> obsolete = new HashSet<>(states.all().topicIds());
+        obsolete.removeIf(each -> image.topics().topic(each) != null || image.deletions().isKept(each));
         obsolete.addAll(states.deleting());
         if (obsolete.isEmpty())
             return;

@@ -9,6 +9,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,7 @@ final class OffsetsFixture {
     final FakeMembers members = new FakeMembers();
     final Set<Uuid> mirrored = new HashSet<>();
     final Offsets offsets;
+ ClusterImage image = ClusterImage.EMPTY;
     SteppedMachine<GroupsState, GroupRecord> runtime;
 
     OffsetsFixture() {
@@ -45,7 +47,7 @@ final class OffsetsFixture {
 
     OffsetsFixture(GroupBudgets budgets) {
         offsets = new Offsets(new GroupSettings(0, 1, 1, 1, METADATA_MAX, RETENTION_MS, CHECK_INTERVAL_MS),
-                members, budgets, mirrored::contains);
+                members, budgets, mirrored::contains, () -> image);
         runtime = load(GroupsState.EMPTY, 0);
     }
 

@@ -60,7 +60,11 @@ public final class ShareService implements BrokerService {
                 ofSessions);
     }
 
-    /** Returns the access to the states of all share partitions in the cluster. */
+    public ShareCoordinators coordinators() {
+ return coordinators;
+}
+
+/** Returns the access to the states of all share partitions in the cluster. */
     public ShareStateStore states() {
         return states;
     }

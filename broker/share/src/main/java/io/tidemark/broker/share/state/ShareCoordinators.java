@@ -8,6 +8,7 @@ import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
@@ -18,7 +19,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
@@ -70,9 +73,21 @@ public final class ShareCoordinators {
         }
 
         @Override
+        public boolean isNeeded(SharePartitionId partition) {
+            ClusterImage image = images.get();
+            return image.deletions().isKept(partition.topicId()) || image.topics().partition(partition.topicId(), partition.partition()) != null;
+        }
+
+        @Override
         public int groupEpoch(String groupId) {
             return GroupLeadership.epochOf(images.get(), groupId);
         }
+    }
+
+    /** Passes on a lazy stream of the topics that have states here, for a thread that may take long. */
+    public void storedTopics(Consumer<Stream<Uuid>> done) {
+        runtime.committedStates((states, _) -> done.accept(states.stream()
+                .flatMap(each -> each.state().bySnapshot().values().stream()).map(SharePartitionId::topicId)));
     }
 
     /** Whether a group may have this id: it is not empty, and short enough for the log. */

@@ -29,7 +29,7 @@ final class ShareStateMachine implements StateMachine<ShareStates, ShareRecord> 
         this.leaderEpoch = leaderEpoch;
         this.metadata = metadata;
         this.budget = budget;
-        pruning = new StateLogPruning(settings.pruneIntervalMs(), metadata::exists);
+        pruning = new StateLogPruning(settings.pruneIntervalMs(), metadata::isNeeded);
     }
 
     /** The epoch in which this broker leads the partition of the topic. */

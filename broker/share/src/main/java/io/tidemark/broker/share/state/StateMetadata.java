@@ -11,4 +11,9 @@ interface StateMetadata {
     default int groupEpoch(String groupId) {
         return GroupLeadership.UNKNOWN;
     }
+
+    /** Whether the state of a share partition is still needed: its partition exists, or can be undeleted. */
+    default boolean isNeeded(SharePartitionId partition) {
+        return exists(partition);
+    }
 }

@@ -6,6 +6,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.transaction.TransactionKeys;
+import io.tidemark.broker.transaction.coordinator.DeletedTopicMarkers;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import io.tidemark.broker.transaction.partition.MarkerAppends;
 import io.tidemark.broker.transaction.partition.MarkerSender;
@@ -45,13 +46,15 @@ public final class TransactionService implements BrokerService {
         markers = new MarkerAppends(images, context.replicas(), verifier, offsets, context.clock());
         transactions = new TransactionCoordinators(config, context.replicas(), images, context.clock(),
                 context.io(),
-                new MarkerSender(images, context.peers().get()), producerIds::next, context.budgets());
+                new MarkerSender(images, context.peers().get()), producerIds::next, context.budgets(),
+ new DeletedTopicMarkers(images, context.forwarding()::changeDeletedTopic));
     }
 
     /** A mirror's producers bring the ids of earlier eras with them. */
     @Override
     public void onDelta(ClusterDelta delta) {
-        if (delta.mirrorsChanged())
+        verifier.interrupted().onDelta(delta);
+if (delta.mirrorsChanged())
             producerIds.skipBelow(
                     Era.firstProducerId(Era.ofProducerId(delta.after().producerIds().nextProducerId())));
     }

@@ -85,7 +85,9 @@ public final class WriteTxnMarkersApi
                 errors -> {
                     for (int i = 0; i < errors.size(); i++)
                         appends.get(i).result().setErrorCode(ofPartition(errors.get(i)).code());
-                    responder.respond(response);
+                    for (WritableTxnMarkerResult each : response.markers())
+ each.topics().forEach(topic -> topic.unknownTaggedFields().addAll(markers.resultFields(topic.name())));
+responder.respond(response);
                 });
     }
 

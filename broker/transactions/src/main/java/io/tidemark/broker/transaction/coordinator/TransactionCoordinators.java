@@ -14,11 +14,13 @@ import io.tidemark.broker.transaction.state.TransactionsState;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.metadata.record.MarkerKept;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.StateKind;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -55,6 +57,7 @@ public final class TransactionCoordinators {
     private final CoordinatorRuntime<TransactionStateMachine, TransactionsState, TransactionRecord> runtime;
     private final Executor io;
     private final MarkerWriter markerWriter;
+ private final DeletedTopicMarkers deletedTopics;
     private final Consumer<LongConsumer> producerIds;
 
     /**
@@ -67,7 +70,8 @@ public final class TransactionCoordinators {
      */
     public TransactionCoordinators(NodeConfig config, ReplicaHost replicas, MetadataCache images, Clock clock,
             Executor io, MarkerWriter markerWriter, Consumer<LongConsumer> producerIds,
-            MemoryBudgets budgets) {
+            MemoryBudgets budgets, DeletedTopicMarkers deletedTopics) {
+ this.deletedTopics = deletedTopics;
         this.io = io;
         this.markerWriter = markerWriter;
         this.producerIds = producerIds;
@@ -83,9 +87,14 @@ public final class TransactionCoordinators {
     }
 
     private void sendMarkers(String transactionalId, TransactionEnd end, Set<TopicPartition> partitions) {
-        markerWriter.write(end, partitions, outcome -> runtime.submitInternal(transactionalId,
-                (machine, step) -> machine.completion().onMarkersWritten(transactionalId, end,
-                        outcome, step)));
+        markerWriter.write(end, partitions, outcome -> runtime.submitInternal(transactionalId, (machine, step) -> {
+            List<MarkerKept> missing = deletedTopics.missing(end, step.newest().of(transactionalId));
+            if (missing.isEmpty())
+                machine.completion().onMarkersWritten(transactionalId, end, outcome, step);
+            else // The markers are then sent again, since a topic may have been undeleted meanwhile.
+                deletedTopics.store(missing, () -> runtime.submitInternal(transactionalId,
+                        (same, later) -> same.completion().onMarkersWritten(transactionalId, end, Map.of(), later)));
+        }));
     }
 
     private void requestProducerId(String transactionalId) {

@@ -8,11 +8,13 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.ProduceRequest;
+import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
  * Appends transaction markers to partitions that this broker leads. A repeated marker is appended again, and has no
@@ -66,11 +68,20 @@ public final class MarkerAppends {
             offsets.complete(target.partition(), end, callback);
             return;
         }
+        if (!transactionVerifier.interrupted().end(replica, target.topicPartition())) {
+            callback.accept(Errors.NOT_LEADER_OR_FOLLOWER);
+            return;
+        }
         switch (replica.find(target)) {
             case ShardReplicas.PartitionLookup.Hosted(Partition partition) -> partition
                     .append(new ProduceRequest(end.marker(clock.wallMs()), end.origin(), ProduceRequest.ALL,
                             TIMEOUT_MS, ProduceRequest.ANY_EPOCH, result -> callback.accept(result.error())));
             case ShardReplicas.PartitionLookup.Unavailable(Errors error) -> callback.accept(error);
         }
+    }
+
+    /** Returns the tagged fields of a topic's result; called after its markers were appended. */
+    public List<RawTaggedField> resultFields(String topic) {
+        return MarkedTopicField.of(images.get(), topic);
     }
 }

@@ -72,7 +72,7 @@ public final class MarkerSender implements MarkerWriter {
         byLeader.forEach((leader, led) -> peers.send(leader, VERSION, request(end, led), TIMEOUT_MS,
                 response -> {
                     led.forEach(each -> results.put(each, Errors.NETWORK_EXCEPTION));
-                    read(response, results);
+                    read(response, image, results);
                     missing.countDown();
                 }));
     }
@@ -100,12 +100,13 @@ public final class MarkerSender implements MarkerWriter {
     }
 
     /** Reads the results of the partitions that were sent. */
-    private static void read(@Nullable ApiMessage message, Map<TopicPartition, Errors> results) {
+    private static void read(@Nullable ApiMessage message, ClusterImage image, Map<TopicPartition, Errors> results) {
         if (!(message instanceof WriteTxnMarkersResponseData response))
             return;
         response.markers().forEach(marker -> marker.topics().forEach(topic -> topic.partitions()
                 .forEach(each -> results.replace(new TopicPartition(topic.name(), each.partitionIndex()),
-                        translate(Errors.forCode(each.errorCode()))))));
+                        MarkedTopicField.contradicts(topic, image) ? Errors.NOT_LEADER_OR_FOLLOWER
+ : translate(Errors.forCode(each.errorCode()))))));
     }
 
     private static Errors translate(Errors error) {

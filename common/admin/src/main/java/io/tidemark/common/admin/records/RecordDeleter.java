@@ -25,7 +25,12 @@ public final class RecordDeleter {
         if (clusterClient.topic(topic, AclOperation.DELETE).isInternal())
             throw new CommandException(
                     "'" + topic + "' is an internal topic, whose records the cluster deletes itself");
-        if (!isOnlyCompacted(clusterClient, topic))
+        Map<String, String> settings = settings(clusterClient, topic);
+        if (Boolean.parseBoolean(settings.get("deletion.protection.enable")))
+            throw new CommandException("'" + topic + "' is protected against deletion; 'tidemark topics alter " + topic
+                    + " --config deletion.protection.enable=false' allows it");
+        String policy = settings.get(TopicConfig.CLEANUP_POLICY_CONFIG);
+        if (policy == null || policy.contains(TopicConfig.CLEANUP_POLICY_DELETE))
             return;
         if (topic.equals(RegistryTopic.NAME))
             throw new CommandException(
@@ -35,16 +40,14 @@ public final class RecordDeleter {
                 + " --config cleanup.policy=compact,delete' allows it");
     }
 
-    /** Returns false if the user may not read the policy, since deleting records does not need that right. */
-    private static boolean isOnlyCompacted(ClusterClient clusterClient, String topic)
+    /** Returns none if the user may not read them, since deleting records does not need that right. */
+    private static Map<String, String> settings(ClusterClient clusterClient, String topic)
             throws CommandException {
         try {
-            String policy = ResourceSettings.read(clusterClient, ConfigResource.Type.TOPIC, topic)
-                    .get(TopicConfig.CLEANUP_POLICY_CONFIG);
-            return policy != null && !policy.contains(TopicConfig.CLEANUP_POLICY_DELETE);
+            return ResourceSettings.read(clusterClient, ConfigResource.Type.TOPIC, topic).values();
         } catch (CommandException e) {
             if (e.getCause() instanceof AuthorizationException)
-                return false;
+                return Map.of();
             throw e;
         }
     }
@@ -62,7 +65,7 @@ public final class RecordDeleter {
                 done++;
             } catch (CommandException e) {
                 String reason = e.getCause() instanceof PolicyViolationException
-                        ? "the topic's cleanup.policy does not include 'delete'" : e.getMessage();
+                        ? "the topic's cleanup.policy does not include 'delete', or it has deletion.protection.enable" : e.getMessage();
                 failure = new CommandException("Partition " + each.getKey().partition() + ": " + reason, e);
             }
         }

@@ -27,6 +27,9 @@ import io.tidemark.common.metadata.record.QuotaEntityPart;
 import io.tidemark.common.metadata.record.SupportedFeature;
 import io.tidemark.common.metadata.record.TopicCreated;
 import io.tidemark.common.metadata.record.TopicDeleted;
+import io.tidemark.common.metadata.record.TopicKept;
+import io.tidemark.common.metadata.record.TopicPurged;
+import io.tidemark.common.metadata.record.TopicUndeleted;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.metadata.record.VoterAdded;
 import java.util.List;
@@ -128,6 +131,18 @@ public final class Events {
 
     public static MetadataRecord topicDeleted(Uuid id) {
         return record().setTopicDeleted(TopicDeleted.newBuilder().setTopicId(UuidValues.of(id))).build();
+    }
+
+    public static MetadataRecord topicKept(Uuid id, long atMs) {
+        return record().setTopicKept(TopicKept.newBuilder().setTopicId(UuidValues.of(id)).setAtMs(atMs)).build();
+    }
+
+    public static MetadataRecord topicUndeleted(Uuid id, String name, long atMs) {
+        return record().setTopicUndeleted(TopicUndeleted.newBuilder().setTopicId(UuidValues.of(id)).setName(name).setAtMs(atMs)).build();
+    }
+
+    public static MetadataRecord topicPurged(Uuid id, long atMs) {
+        return record().setTopicPurged(TopicPurged.newBuilder().setTopicId(UuidValues.of(id)).setAtMs(atMs)).build();
     }
 
     /** A partition with all replicas in sync and the first one as the leader. */

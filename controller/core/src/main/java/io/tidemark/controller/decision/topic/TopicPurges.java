@@ -36,7 +36,13 @@ public final class TopicPurges implements Sweep {
     /** The purges of one decision fit into the room that {@link BoundedBatch} leaves in an entry of the log. */
     private static final int MAX_PURGES = 300;
 
+    private final long agreedMs;
     private boolean isDone;
+
+    /** @param agreedMs the time by which topics expire: no later than most nodes agree on */
+    public TopicPurges(long agreedMs) {
+        this.agreedMs = agreedMs;
+    }
 
     /** Returns the event that deletes a topic, and keeps it if possible. */
     static MetadataRecord deletion(ClusterImage image, TopicImage topic, TopicConfigs configs, DecisionContext context) {
@@ -58,10 +64,10 @@ public final class TopicPurges implements Sweep {
         if (deletions.stream().noneMatch(MetadataRecord::hasTopicKept))
             return deletions;
         ClusterImage after = image.replay(deletions, image.endOffset()).after();
-        return Stream.concat(deletions.stream(), due(after, context).stream()).toList();
+        return Stream.concat(deletions.stream(), due(after, 0, context).stream()).toList();
     }
 
-    private static List<MetadataRecord> due(ClusterImage image, DecisionContext context) {
+    private static List<MetadataRecord> due(ClusterImage image, long agreedMs, DecisionContext context) {
         DynamicBrokerConfig settings = settings(image, context.config());
         long retentionMs = settings.currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS);
         int maxCount = settings.currentValue(ReplicationKeys.DELETED_TOPIC_MAX_COUNT);
@@ -71,7 +77,7 @@ public final class TopicPurges implements Sweep {
         for (KeptTopic oldest : kept.subList(0, Math.min(kept.size(), MAX_PURGES))) {
             int count = kept.size() - purges.size();
             String reason;
-            if (context.nowMs() - oldest.deletedAtMs() >= retentionMs)
+            if (agreedMs - oldest.deletedAtMs() >= retentionMs)
                 reason = "deleted.topic.retention.ms has passed";
             else if (count > maxCount)
                 reason = "deleted.topic.max.count is reached";
@@ -96,7 +102,7 @@ public final class TopicPurges implements Sweep {
 
     @Override
     public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
-        List<MetadataRecord> purges = due(image, context);
+        List<MetadataRecord> purges = due(image, agreedMs, context);
         isDone = purges.size() < MAX_PURGES;
         return purges;
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Walks the table of routes, so that a new one is covered too. */
 class EveryRouteCases extends PageCases {
     /** Forms that ask nothing of the cluster, and lists that have only what the user may see. */
-    private static final Set<String> OPEN_PAGES = Set.of("topics", "groups", "schemas", "topic-create",
+    private static final Set<String> OPEN_PAGES = Set.of("topics", "groups", "schemas", "topic-create", "topics-deleted", "topic-undelete", "topic-purge",
             "user-add", "user-password", "user-remove", "acl-add", "acl-remove", "quota-set", "quota-remove");
 
     @Test
@@ -77,7 +77,7 @@ class EveryRouteCases extends PageCases {
                 "LITERAL", "permission", "ALLOW", "host", "*", "principal", "User:nobody"));
         parameters.putAll(Map.of("partition", "0", "offset", "0", "partitions", "2", "value", "1000", "to",
                 "latest", "key", "retention.ms"));
-        Stream.of("name", "topic", "subject", "user", "target", "confirm", "password", "again")
+        Stream.of("name", "topic", "subject", "user", "target", "as", "confirm", "password", "again")
                 .forEach(each -> parameters.put(each, name));
         return parameters;
     }

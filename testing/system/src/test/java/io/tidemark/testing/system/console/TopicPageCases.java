@@ -19,7 +19,7 @@ import org.openqa.selenium.Keys;
 
 class TopicPageCases extends PageCases {
     @Test
-    void aTopicIsCreatedConfiguredGrownAndDeleted() throws Exception {
+    void aTopicIsCreatedConfiguredGrownDeletedUndeletedAndPurged() throws Exception {
         browser.open("topics").click("Create topic").fill("Name", HOSTILE).fill("Partitions", "2")
                 .fill("Replicas", "" + ConsoleCluster.NODES)
                 .fill("Settings", "retention.ms=86400000").click("Create").await("may contain only")
@@ -39,12 +39,18 @@ class TopicPageCases extends PageCases {
                 .await("Nothing was changed")
                 .confirm("life").click("Delete topic").await("Deleted life").open(Href.topic("life"))
                 .reloadUntil("There is no topic");
+
+        browser.open("topics-deleted?q=life").reloadUntil("1 deleted topic").click("Undelete").fill("Name", "life-again")
+                .click("Undelete topic").await("Undeleted life-again").reloadUntil("Offsets 3");
+        cluster.admin.deleteTopics(List.of("life-again")).all().get();
+        browser.open("topics-deleted?q=life").reloadUntil("life-again").click("Purge").confirm("life-again")
+                .click("Purge topic").await("Purged life-again");
     }
 
     @Test
     void aTopicThatWasCreatedAgainSinceThePreviewIsNotDeleted() throws Exception {
         cluster.createTopic("reborn", 1);
-        browser.open("topic-delete?name=reborn").reloadUntil("permanently").confirm("reborn");
+        browser.open("topic-delete?name=reborn").reloadUntil("can be undeleted").confirm("reborn");
         cluster.admin.deleteTopics(List.of("reborn")).all().get();
         cluster.createTopic("reborn", 1);
 

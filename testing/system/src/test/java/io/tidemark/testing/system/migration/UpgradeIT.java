@@ -137,7 +137,7 @@ class UpgradeIT {
 
     private void checkMixedCluster(String status) throws Exception {
         assertThat(status).contains("different versions").doesNotContain("features upgrade");
-        assertThat(cluster.execute("features upgrade metadata.version=3").exitCode()).isNotZero();
+        assertThat(cluster.execute("features upgrade metadata.version=4").exitCode()).isNotZero();
         assertThat(cluster.run("topics describe shop-lines")).contains("shop-lines-0", "shop-lines-1",
                 "shop-lines-2", "earlier release");
         for (int i = 0; i < 5 && releases.isUpgraded(1); i++)

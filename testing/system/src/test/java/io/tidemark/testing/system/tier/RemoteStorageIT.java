@@ -67,7 +67,12 @@ class RemoteStorageIT {
                     .contains("Restored 2 topics and the offsets of 1 group");
             compare(second);
             sweep(second, bucket);
-            get(second.admin().deleteTopics(List.of("events", ".uploads")).all());
+            get(second.admin().deleteTopics(List.of("events")).all());
+            assertThat(second.run("tier", "sweep", "--abandon", "events", "--yes").err()).contains("topics purge");
+            second.output("topics", "undelete", "events");
+            EVENTS.readAll(second, RECORDS + 200);
+
+            second.output("topics", "delete", "events", ".uploads", "--purge", "--yes");
             await("only the offsets of the first cluster are left", () -> bucket.names().stream()
                     .allMatch(each -> isRegistration(each) || each.startsWith("catalog/offsets/")
                             || each.startsWith("catalog/clusters/")));

@@ -1,0 +1,30 @@
+@import io.tidemark.broker.console.topics.DeletedTopicPages.DeletedTopicList
+@import io.tidemark.broker.console.web.Formats
+@import io.tidemark.broker.console.web.Href
+@import io.tidemark.broker.console.web.MenuItem
+@param DeletedTopicList view
+@template.ui.heading(title = "Deleted topics", parent = MenuItem.TOPICS)
+@template.ui.filter(here = view.topics().here())
+<div id="results" class="card table">
+  <table>
+    <thead>
+      <tr><th>Name</th><th>Id</th><th class="number">Partitions</th><th>Deleted</th><th>Kept until</th><th>Actions</th></tr>
+    </thead>
+    <tbody>
+      @for(var row : view.topics().rows())
+        <tr>
+          <td class="name">${row.topic()}</td>
+          <td><code>${row.id()}</code></td>
+          <td class="number">${row.partitions()}</td>
+          <td>${Formats.time(row.deletedAtMs())}</td>
+          <td>${Formats.time(row.keptUntilMs())}</td>
+          <td>
+            <a class="button change" href="${Href.to("topic-undelete").with("name", row.topic()).with("id", row.id()).url()}">Undelete</a>
+            <a class="button change" href="${Href.to("topic-purge").with("name", row.topic()).with("id", row.id()).url()}">Purge</a>
+          </td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @template.ui.pager(view.topics(), "deleted topic")
+</div>

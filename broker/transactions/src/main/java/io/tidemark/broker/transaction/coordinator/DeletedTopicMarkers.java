@@ -1,0 +1,67 @@
+package io.tidemark.broker.transaction.coordinator;
+
+import io.tidemark.broker.transaction.state.StoredTransaction;
+import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.DeletionsImage;
+import io.tidemark.common.metadata.record.MarkerKept;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.port.Countdown;
+import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.DeletedTopicsResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+/**
+ * Stores in the metadata how the transactions end that were open when one of their topics was deleted. The deleted
+ * topic takes no marker, and by the time of an undelete the coordinator has long forgotten the transaction. Thread-safe.
+ */
+public final class DeletedTopicMarkers {
+    
+
+    /** A transaction that began later than this after a deletion was not open at it, although the two clocks differ. */
+    static final long MAX_CLOCK_SKEW_MS = 300_000;
+
+    private final Supplier<ClusterImage> images;
+    private final BiConsumer<DeletedTopicsRequest, Consumer<DeletedTopicsResponse>> controller;
+
+    public DeletedTopicMarkers(Supplier<ClusterImage> images,
+            BiConsumer<DeletedTopicsRequest, Consumer<DeletedTopicsResponse>> controller) {
+        this.images = images;
+        this.controller = controller;
+    }
+
+    /** Returns the markers that the metadata must have before a transaction is complete. */
+    List<MarkerKept> missing(TransactionEnd end, @Nullable StoredTransaction transaction) {
+        DeletionsImage deletions = images.get().deletions();
+        if (deletions.histories().isEmpty() || transaction == null || !isEndedBy(transaction, end))
+            return List.of();
+        List<MarkerKept> missing = new ArrayList<>();
+        transaction.partitions().stream().map(TopicPartition::topic).distinct().forEach(name -> {
+            for (Uuid id : deletions.formerlyNamed(name)) {
+                MarkerKept marker = MarkerKept.newBuilder().setTopicId(UuidValues.of(id)).setName(name)
+                        .setProducerId(end.producerId()).setProducerEpoch(end.producerEpoch()).setCommit(end.isCommit()).build();
+                if (deletions.of(id).stream().anyMatch(each -> transaction.startMs() <= each.getAtMs() + MAX_CLOCK_SKEW_MS
+                        && DeletionsImage.lacks(each, marker)))
+                    missing.add(marker);
+            }
+        });
+        return missing.isEmpty() || deletions.hasRoomForMarkers() ? missing : List.of();
+    }
+
+    private static boolean isEndedBy(StoredTransaction transaction, TransactionEnd end) {
+        return transaction.state().isPrepared() && transaction.state().isCommit() == end.isCommit()
+                && transaction.producer().id() == end.producerId() && transaction.producer().epoch() == end.producerEpoch();
+    }
+
+    /** Sends markers to the controller; {@code then} runs on any thread, also after a failure. */
+    void store(List<MarkerKept> markers, Runnable then) {
+        Countdown left = new Countdown(markers.size(), then);
+        markers.forEach(each -> controller.accept(DeletedTopicsRequest.newBuilder().setMarker(each).build(), _ -> left.countDown()));
+    }
+}

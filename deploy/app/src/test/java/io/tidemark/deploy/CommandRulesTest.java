@@ -17,7 +17,8 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Checks the rules that all commands of the program follow, on their annotations. */
 class CommandRulesTest {
     /** The last words of commands that change a cluster. */
-    private static final Set<String> CHANGES = Set.of("create", "alter", "delete", "delete-offsets", "undelete", "reset",
+    private static final Set<String> CHANGES = Set.of("create", "alter", "delete", "delete-offsets",
+            "undelete", "reset",
             "set", "unset",
             "add", "append", "remove", "replace", "drain", "uncordon", "unregister", "elect", "run", "cancel",
             "upgrade",

@@ -64,7 +64,8 @@ class TidemarkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"topics delet, delete", "topics details, delete", "topics rmm, rm", "topics delete t --purg, --purge", "groups rest, reset",
+    @CsvSource({"topics delet, delete", "topics details, delete", "topics rmm, rm",
+        "topics delete t --purg, --purge", "groups rest, reset",
         "transactions about, abort", "brokers register, unregister", "elect clean, unclean",
         "topics delete t --ye, --yes"})
     void aSuggestionIsNeverDestructive(String words, String destructive) {

@@ -33,6 +33,7 @@ public interface Forwarding {
 
     /** Forwards a change of a deleted topic; {@code done} is called once, on any thread. */
     default void changeDeletedTopic(DeletedTopicsRequest request, Consumer<DeletedTopicsResponse> done) {
-        done.accept(DeletedTopicsResponse.newBuilder().setError("Only Kafka's requests are forwarded here.").build());
+        done.accept(DeletedTopicsResponse.newBuilder().setError("Only Kafka's requests are forwarded here.")
+                .build());
     }
 }

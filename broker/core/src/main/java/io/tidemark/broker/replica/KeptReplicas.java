@@ -26,6 +26,7 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Brings the logs in line with the topics that were deleted, undeleted or purged. It compares states, so it does the
  * same after one change, after a snapshot that covers many, and at a start.
@@ -58,14 +59,16 @@ final class KeptReplicas {
     /** Undeleted replicas that lack records. They stay closed until the controllers know it, so that none leads. */
     private final Set<TopicPartition> lost = new HashSet<>();
     /** Completes when the I/O of the last round has ended; null once the broker stops. Used on any thread. */
-    private final AtomicReference<@Nullable CompletableFuture<Boolean>> moving = new AtomicReference<>(CompletableFuture.completedFuture(true));
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> moving = new AtomicReference<>(
+            CompletableFuture.completedFuture(true));
     private ClusterImage image = ClusterImage.EMPTY;
     private boolean hasImage;
     private ChangedTopics waiting = new ChangedTopics();
     private ChangedTopics running = new ChangedTopics();
 
     /** @param assign applies the newest metadata to the replicas of the topic with this name */
-    KeptReplicas(ReplicaHost.Dependencies host, Shard shard, List<ShardReplicas> shards, Consumer<String> assign) {
+    KeptReplicas(ReplicaHost.Dependencies host, Shard shard, List<ShardReplicas> shards,
+            Consumer<String> assign) {
         this.brokerId = host.node().nodeId();
         this.store = host.store();
         this.io = host.io();
@@ -112,7 +115,8 @@ final class KeptReplicas {
     }
 
     private Stream<Uuid> everDeleted() {
-        return Stream.concat(image.deletions().histories().keySet().stream(), image.deletions().purged().keySet().stream());
+        return Stream.concat(image.deletions().histories().keySet().stream(),
+                image.deletions().purged().keySet().stream());
     }
 
     private void addAllAtStart() {
@@ -124,8 +128,10 @@ final class KeptReplicas {
             if (image.topics().topic(id) != null)
                 add(id, image);
             else if (!isChanging(id))
-                LOG.warn("The metadata does not know the deleted topic with id {}; delete its *-kept directories"
-                        + " once their records are not needed", id);
+                LOG.warn(
+                        "The metadata does not know the deleted topic with id {}; delete its *-kept directories"
+                                + " once their records are not needed",
+                        id);
         }
         if (waiting.ids().isEmpty())
             store.kept().forgetLossesOfStart();
@@ -137,7 +143,8 @@ final class KeptReplicas {
         changed.forEach(id -> add(id, before));
         // Clients must not wait for an earlier round to see the deletion.
         if (!changed.isEmpty() && !running.ids().isEmpty())
-            shards.forEach(each -> each.shard().execute(() -> each.closeAll(id -> changed.contains(id.topicId()))));
+            shards.forEach(
+                    each -> each.shard().execute(() -> each.closeAll(id -> changed.contains(id.topicId()))));
     }
 
     private static boolean hasChanged(Uuid id, DeletionsImage before, DeletionsImage after) {
@@ -156,7 +163,8 @@ final class KeptReplicas {
 
     /** Moves no further logs, and runs a task once none is being moved. Safe on any thread. */
     void stop(Runnable whenIdle) {
-        var _ = Objects.requireNonNullElse(moving.getAndSet(null), CompletableFuture.completedFuture(true)).thenRun(whenIdle);
+        var _ = Objects.requireNonNullElse(moving.getAndSet(null), CompletableFuture.completedFuture(true))
+                .thenRun(whenIdle);
     }
 
     // ---- a round
@@ -178,11 +186,13 @@ final class KeptReplicas {
             moved.complete(true);
             shard.dispatch(() -> endRound(returning), () -> {});
         }));
-        Predicate<TopicIdPartition> isInTheWay = id -> round.ids().contains(id.topicId()) || returning.contains(id.topic());
+        Predicate<TopicIdPartition> isInTheWay = id -> round.ids().contains(id.topicId())
+                || returning.contains(id.topic());
         shards.forEach(each -> each.shard().execute(() -> close(each, isInTheWay, FIRST_PAUSE_MS, open)));
     }
 
-    private static void close(ShardReplicas on, Predicate<TopicIdPartition> which, long pauseMs, Countdown open) {
+    private static void close(ShardReplicas on, Predicate<TopicIdPartition> which, long pauseMs,
+            Countdown open) {
         if (on.closeAll(which))
             open.countDown();
         else

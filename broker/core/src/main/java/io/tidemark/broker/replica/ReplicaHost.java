@@ -105,7 +105,7 @@ public final class ReplicaHost {
     private LogConfig lastLogConfig = LogConfig.DEFAULT;
 
     private @Nullable KeptReplicas kept;
-private long ownEpoch = -1;
+    private long ownEpoch = -1;
     private boolean isAssigned;
     private boolean hasAppliedImage;
 
@@ -278,8 +278,8 @@ private long ownEpoch = -1;
         if (!hasAppliedImage)
             AbsentLogs.addToLost(dependencies.store(), dependencies.cache().get(), brokerId);
         hasAppliedImage = true;
- if (kept != null)
- kept.onImage(dependencies.cache().get());
+        if (kept != null)
+            kept.onImage(dependencies.cache().get());
         setThrottles();
         TopicsImage topics = dependencies.cache().get().topics();
         shards.forEach(
@@ -292,8 +292,8 @@ private long ownEpoch = -1;
     private void onChanges(ClusterDelta delta) {
         IsrChangeReport.of(delta, brokerId).forEach(sentence -> LOG.info("{}", sentence));
         if (kept != null)
- kept.onImage(delta.after());
-// Deletions come first: a log that is still there when a new topic takes its name is kept as a stray.
+            kept.onImage(delta.after());
+        // Deletions come first: a log that is still there when a new topic takes its name is kept as a stray.
         delta.topics().values().stream().filter(each -> each.after() == null).forEach(this::unassignAll);
         delta.topics().values().forEach(this::onTopic);
         boolean defaultsChanged = false;
@@ -374,8 +374,8 @@ private long ownEpoch = -1;
         TopicSettings settings = dependencies.cache().settings();
         TopicConfig config = settings.of(topic.name());
         LogConfig log = settings.logConfig(config);
- if (kept != null)
- log = kept.grace().extend(topic, log);
+        if (kept != null)
+            log = kept.grace().extend(topic, log);
         if (!log.equals(lastLogConfig))
             lastLogConfig = log;
         return new SharedSettings(config, lastLogConfig, TopicThrottle.of(config, brokerId),
@@ -383,9 +383,9 @@ private long ownEpoch = -1;
     }
 
     private void assign(TopicImage topic, int number, SharedSettings settings) {
- if (kept != null && kept.withholds(id(topic, number)))
- return;
- PartitionImage partition = topic.partitions().get(number);
+        if (kept != null && kept.withholds(id(topic, number)))
+            return;
+        PartitionImage partition = topic.partitions().get(number);
         AssignedPartition assignedPartition = new AssignedPartition(id(topic, number),
                 PartitionRegistration.of(partition, settings.mirroring(number)), settings.log(),
                 TopicSettings.minInsyncReplicas(settings.topic(), partition), settings.throttle().of(number));
@@ -401,8 +401,8 @@ private long ownEpoch = -1;
     private void reportStrays(ClusterImage image) {
         long strays = dependencies.store().partitions().stream().filter(each -> {
             if (kept != null && kept.isVacating(each.topic()))
- return false;
-TopicImage topic = image.topics().topic(each.topic());
+                return false;
+            TopicImage topic = image.topics().topic(each.topic());
             return topic == null || each.partition() >= topic.partitions().size()
                     || !isOurs(topic.partitions().get(each.partition()));
         }).peek(each -> LOG.warn("The log of {} belongs to no partition assigned to this broker", each))
@@ -452,8 +452,8 @@ TopicImage topic = image.topics().topic(each.topic());
      */
     public void stop(Runnable whenReleased) {
         Countdown running = new Countdown(shards.size() + (kept == null ? 0 : 1), whenReleased);
- if (kept != null)
- kept.stop(running::countDown);
+        if (kept != null)
+            kept.stop(running::countDown);
         for (ShardReplicas each : shards)
             each.shard().execute(() -> each.stop(running::countDown));
     }

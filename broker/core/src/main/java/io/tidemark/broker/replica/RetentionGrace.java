@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+
 /**
  * Keeps retention from emptying a topic the moment it is undeleted. The time for which it was deleted is added to its
  * {@code retention.ms}, until the records from before have expired. Nothing was written in that time, so the log grows

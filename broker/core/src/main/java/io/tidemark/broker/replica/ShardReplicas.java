@@ -268,16 +268,17 @@ public final class ShardReplicas {
             case Slot.Opening opening -> which.test(opening.newest().partition());
             case Slot.Open open -> which.test(open.partition().id());
             case Slot.Failed failed -> which.test(failed.partition());
-            case Slot.Deleting(var partition, var next) -> which.test(partition) || (next != null && which.test(next.partition()));
+            case Slot.Deleting(var partition, var next) ->
+                which.test(partition) || (next != null && which.test(next.partition()));
         };
     }
 
     /** Deletes a replica, because this broker no longer holds the partition or the topic was deleted. */
     void unassign(TopicIdPartition gone) {
- unassign(gone, false);
-}
+        unassign(gone, false);
+    }
 
- private void unassign(TopicIdPartition gone, boolean delaysFiles) {
+    private void unassign(TopicIdPartition gone, boolean delaysFiles) {
         shard.requireOwner(this);
         if (stopping != null)
             return;

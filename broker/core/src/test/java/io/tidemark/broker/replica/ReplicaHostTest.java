@@ -165,7 +165,8 @@ class ReplicaHostTest {
         store.kept().keep(Set.of("orders"), Set.of(FOUND), _ -> false);
         host.keepDeletedTopics(host.shards().getFirst().shard());
         Uuid other = new Uuid(1, 3);
-        apply(Events.topic(other, "orders"), partition(other), Events.topicKept(other, 1), Events.topicPurged(other, 2));
+        apply(Events.topic(other, "orders"), partition(other), Events.topicKept(other, 1),
+                Events.topicPurged(other, 2));
         register();
 
         assertThat(logs()).singleElement().asString().endsWith("-kept");
@@ -190,7 +191,8 @@ class ReplicaHostTest {
         keepDeletedTopics();
         register();
         long nowMs = scheduler.clock().wallMs();
-        apply(Events.config(ConfigResourceType.TOPIC, "orders", Map.of("retention.ms", "30000")), Events.topicKept(FOUND, nowMs - 500_000));
+        apply(Events.config(ConfigResourceType.TOPIC, "orders", Map.of("retention.ms", "30000")),
+                Events.topicKept(FOUND, nowMs - 500_000));
         apply(Events.topicUndeleted(FOUND, "orders", nowMs));
         assertThat(hosted().getFirst().log().config().retention().ms()).isEqualTo(530_000);
 

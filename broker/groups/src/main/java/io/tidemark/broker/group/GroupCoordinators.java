@@ -128,19 +128,20 @@ public final class GroupCoordinators {
 
     /** Passes on a lazy stream of the deleted topics that have offsets here, for a thread that may take long. */
     public void keptTopics(Consumer<Stream<Uuid>> done) {
-        committedStates((states, _) -> done.accept(states.stream().flatMap(each -> OffsetPlaces.hiddenTopics(each.state()))));
+        committedStates((states, _) -> done
+                .accept(states.stream().flatMap(each -> OffsetPlaces.hiddenTopics(each.state()))));
     }
 
     /** Deletes or hides what is stored about deleted topics, so that a new topic with the same name starts without any. */
     public void onDelta(ClusterDelta delta) {
         boolean hasDeleted = !delta.purgedTopics().isEmpty();
- Map<String, Uuid> kept = new HashMap<>();
+        Map<String, Uuid> kept = new HashMap<>();
         for (TopicDelta topic : delta.topics().values()) {
             TopicImage deleted = topic.after() == null ? topic.before() : null;
             hasDeleted |= deleted != null;
             if (deleted != null && delta.after().deletions().isKept(deleted.id()))
- kept.put(deleted.name(), deleted.id());
- else if (deleted != null)
+                kept.put(deleted.name(), deleted.id());
+            else if (deleted != null)
                 runtime.submitToAll((machine, step) -> machine.offsets().deletions()
                         .topicDeleted(deleted.name(), deleted.id(), step));
         }

@@ -88,7 +88,8 @@ public final class CatalogJob {
     public void onDelta(ClusterDelta delta) {
         for (TopicDelta each : delta.topics().values()) {
             TopicImage gone = each.after() == null ? each.before() : null;
-            if (gone != null && !delta.after().deletions().isKept(gone.id()) && mayHaveObjects(settings.of(gone.name())))
+            if (gone != null && !delta.after().deletions().isKept(gone.id())
+                    && mayHaveObjects(settings.of(gone.name())))
                 deleted.add(gone);
         }
         for (KeptTopic each : delta.purgedTopics()) {
@@ -103,7 +104,8 @@ public final class CatalogJob {
     }
 
     private static boolean mayHaveObjects(TopicConfig topic) {
-        return topic.get(TopicKeys.REMOTE_STORAGE_ENABLE) || topic.get(TopicKeys.REMOTE_LOG_DELETE_ON_DISABLE);
+        return topic.get(TopicKeys.REMOTE_STORAGE_ENABLE)
+                || topic.get(TopicKeys.REMOTE_LOG_DELETE_ON_DISABLE);
     }
 
     private void passIn(long ms) {

@@ -65,7 +65,8 @@ final class DeletedTopics {
         for (int left = count.get(); left > 0; left--) {
             Deleted topic = waiting.element();
             ClusterImage image = images.get();
- boolean isDone = image.topics().topic(topic.id) != null || image.deletions().isKept(topic.id) || visit(topic);
+            boolean isDone = image.topics().topic(topic.id) != null || image.deletions().isKept(topic.id)
+                    || visit(topic);
             waiting.remove();
             if (isDone)
                 count.decrementAndGet();

@@ -89,7 +89,8 @@ public final class StoreRegistration implements StoreWriter {
 
     private static boolean hasTopicWith(ConfigKey<Boolean> key, ClusterImage image, TopicSettings settings) {
         return image.topics().all().stream().anyMatch(each -> settings.of(each.name()).get(key))
- || image.deletions().keptById().values().stream().anyMatch(each -> settings.of(each).get(key));
+                || image.deletions().keptById().values().stream()
+                        .anyMatch(each -> settings.of(each).get(key));
     }
 
     // ---- renewing

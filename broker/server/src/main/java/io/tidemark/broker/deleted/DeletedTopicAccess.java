@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+
 /** Who may list, undelete and purge deleted topics. ACLs go by name, so a deleted topic has those of the name it had. */
 final class DeletedTopicAccess {
     static final int MAX_NAME_CHARS = 249;
@@ -28,7 +29,8 @@ final class DeletedTopicAccess {
         });
     }
 
-    private static List<AccessRight> toUndelete(DeletedTopicsRequest request, ClientAccess client, boolean hasPlugin) {
+    private static List<AccessRight> toUndelete(DeletedTopicsRequest request, ClientAccess client,
+            boolean hasPlugin) {
         List<AccessRight> rights = new ArrayList<>(List.of(onTopic(AclOperation.DELETE, request.getTopic())));
         if (!client.quietly().mayOnCluster(AclOperation.CREATE))
             rights.add(onTopic(AclOperation.CREATE, request.getUndeleteAs()));
@@ -47,8 +49,10 @@ final class DeletedTopicAccess {
     static Stream<String> auditLines(DeletedTopicsRequest request) {
         if (request.getValidateOnly() || !(request.hasUndeleteAs() || request.hasPurgeBecause()))
             return Stream.empty();
-        String topic = Printable.of(request.getTopic(), MAX_NAME_CHARS) + " with id " + UuidValues.toUuid(request.getTopicId());
+        String topic = Printable.of(request.getTopic(), MAX_NAME_CHARS) + " with id "
+                + UuidValues.toUuid(request.getTopicId());
         return Stream.of(NodeStatusApi.NAME + (request.hasPurgeBecause() ? " purges topic " + topic
-                : " undeletes topic " + topic + " as " + Printable.of(request.getUndeleteAs(), MAX_NAME_CHARS)));
+                : " undeletes topic " + topic + " as "
+                        + Printable.of(request.getUndeleteAs(), MAX_NAME_CHARS)));
     }
 }

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** Lists the deleted topics, forwards undeletes and purges to the controller, and reports what becomes of them. */
 public final class DeletedTopicService implements BrokerService {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedTopicService.class);
@@ -46,7 +47,8 @@ public final class DeletedTopicService implements BrokerService {
     private long brokerEpoch = -1;
 
     /** @param coordinators by the budget that they use */
-    public DeletedTopicService(BrokerContext broker, LogStore store, Disk disk, Map<StateKind, StoredTopics> coordinators) {
+    public DeletedTopicService(BrokerContext broker, LogStore store, Disk disk,
+            Map<StateKind, StoredTopics> coordinators) {
         this.broker = broker;
         this.store = store;
         this.earlyPurges = new EarlyPurges(broker, store, disk, coordinators);
@@ -69,16 +71,18 @@ public final class DeletedTopicService implements BrokerService {
             return;
         delta.after().deletions().purged().forEach((id, history) -> {
             if (!delta.before().deletions().isPurged(id))
-                LOG.info("Purged the deleted topic {} with id {}: {}", history.getDeletionsList().getLast().getName(), id,
+                LOG.info("Purged the deleted topic {} with id {}: {}",
+                        history.getDeletionsList().getLast().getName(), id,
                         history.getPurge().getReason());
         });
     }
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(new NodeOperation<>(NodeStatusRequest::hasDeletedTopics, NodeStatusRequest::getDeletedTopics,
-                DeletedTopicAccess.rule(broker.authorization().plugin().isPresent()),
-                OperationAudit.each(DeletedTopicAccess::auditLines), this::handle));
+        return List.of(
+                new NodeOperation<>(NodeStatusRequest::hasDeletedTopics, NodeStatusRequest::getDeletedTopics,
+                        DeletedTopicAccess.rule(broker.authorization().plugin().isPresent()),
+                        OperationAudit.each(DeletedTopicAccess::auditLines), this::handle));
     }
 
     private void handle(OperationCall<DeletedTopicsRequest> call) {
@@ -93,29 +97,37 @@ public final class DeletedTopicService implements BrokerService {
         }
     }
 
-    private void handle(DeletedTopicsRequest request, ClusterImage image, Consumer<DeletedTopicsResponse> respond) {
+    private void handle(DeletedTopicsRequest request, ClusterImage image,
+            Consumer<DeletedTopicsResponse> respond) {
         if (request.hasList())
             respond.accept(list(image));
         else if (!keepsTopics(image))
-            respond.accept(refused("Deleted topics are kept from level 4 of metadata.version on: upgrade all nodes,"
-                    + " then run 'tidemark features upgrade'."));
-        else if (DeletedTopicAccess.MAX_NAME_CHARS < Math.max(request.getTopic().length(), request.getUndeleteAs().length()))
-            respond.accept(refused("A topic name may have " + DeletedTopicAccess.MAX_NAME_CHARS + " characters."));
+            respond.accept(
+                    refused("Deleted topics are kept from level 4 of metadata.version on: upgrade all nodes,"
+                            + " then run 'tidemark features upgrade'."));
+        else if (DeletedTopicAccess.MAX_NAME_CHARS < Math.max(request.getTopic().length(),
+                request.getUndeleteAs().length()))
+            respond.accept(
+                    refused("A topic name may have " + DeletedTopicAccess.MAX_NAME_CHARS + " characters."));
         else if (request.hasPurgeBecause())
-            broker.forwarding().changeDeletedTopic(known(request).setPurgeBecause("a client has requested it").build(), respond);
+            broker.forwarding().changeDeletedTopic(
+                    known(request).setPurgeBecause("a client has requested it").build(), respond);
         else if (!request.hasUndeleteAs())
             respond.accept(refused("This broker does not support the operation."));
         else if (addsReaders(request, image))
-            respond.accept(refused("The ACLs would let somebody read the new name who may not read the old one:"
-                    + " choose another name, or first give both names the same ACLs for Read."));
+            respond.accept(
+                    refused("The ACLs would let somebody read the new name who may not read the old one:"
+                            + " choose another name, or first give both names the same ACLs for Read."));
         else
-            broker.forwarding().changeDeletedTopic(known(request).setUndeleteAs(request.getUndeleteAs()).build(), respond);
+            broker.forwarding().changeDeletedTopic(
+                    known(request).setUndeleteAs(request.getUndeleteAs()).build(), respond);
     }
 
     /** A field that this broker does not know has not been authorized, and must not reach a newer controller. */
     private static DeletedTopicsRequest.Builder known(DeletedTopicsRequest request) {
         return DeletedTopicsRequest.newBuilder().setTopic(request.getTopic())
-                .setTopicId(UuidValues.of(UuidValues.toUuid(request.getTopicId()))).setValidateOnly(request.getValidateOnly());
+                .setTopicId(UuidValues.of(UuidValues.toUuid(request.getTopicId())))
+                .setValidateOnly(request.getValidateOnly());
     }
 
     private static boolean keepsTopics(ClusterImage image) {
@@ -133,7 +145,8 @@ public final class DeletedTopicService implements BrokerService {
     private DeletedTopicsResponse list(ClusterImage image) {
         DeletedTopicsResponse.Builder response = DeletedTopicsResponse.newBuilder();
         if (keepsTopics(image))
-            response.setRetentionMs(broker.images().settings().broker().currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS));
+            response.setRetentionMs(broker.images().settings().broker()
+                    .currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS));
         for (KeptTopic each : image.deletions().kept())
             response.addTopicsBuilder().setTopic(each.name()).setTopicId(UuidValues.of(each.id()))
                     .setPartitions(each.topic().partitions().size()).setDeletedAtMs(each.deletedAtMs())
@@ -153,9 +166,11 @@ public final class DeletedTopicService implements BrokerService {
     private void addTo(MetricPage page) {
         page.gauge("tidemark_deleted_topics", "Deleted topics of the cluster that can be undeleted.")
                 .add(broker.images().get().deletions().keptById().size());
-        MetricFamily bytes = page.gauge("tidemark_deleted_topics_bytes", "Size of their segments in a log directory.", "directory");
+        MetricFamily bytes = page.gauge("tidemark_deleted_topics_bytes",
+                "Size of their segments in a log directory.", "directory");
         for (LogDirectory each : store.directories())
-            bytes.add((double) store.kept().topicIds().stream().mapToLong(id -> store.kept().bytes(id, each)).sum(), each.path().toString());
+            bytes.add((double) store.kept().topicIds().stream().mapToLong(id -> store.kept().bytes(id, each))
+                    .sum(), each.path().toString());
         page.counter("tidemark_deleted_topics_early_purges_total",
                 "Deleted topics that were purged because a disk or a memory budget of this broker was nearly full.")
                 .add(earlyPurges.purges());

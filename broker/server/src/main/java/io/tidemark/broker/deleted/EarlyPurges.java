@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Removes the files whose delay has passed, and has deleted topics purged before a disk or a memory budget of this broker
  * refuses anything. It chooses the oldest topics that take any of what is scarce. One check runs at a time, on an I/O
@@ -53,7 +54,8 @@ final class EarlyPurges {
     private final AtomicInteger skippedSearches = new AtomicInteger();
     private volatile boolean isClosed;
 
-    EarlyPurges(BrokerContext broker, LogStore store, Disk disk, Map<StateKind, DeletedTopicService.StoredTopics> coordinators) {
+    EarlyPurges(BrokerContext broker, LogStore store, Disk disk,
+            Map<StateKind, DeletedTopicService.StoredTopics> coordinators) {
         this.broker = broker;
         this.store = store;
         this.disk = disk;
@@ -76,17 +78,20 @@ final class EarlyPurges {
     private void check() {
         if (isClosed)
             return;
-        if (deletions().keptById().isEmpty() && store.directories().stream().allMatch(each -> each.removals().isEmpty())) {
+        if (deletions().keptById().isEmpty()
+                && store.directories().stream().allMatch(each -> each.removals().isEmpty())) {
             checkIn(IDLE_MS);
             return;
         }
-        Countdown left = new Countdown(store.directories().size() + coordinators.size(), () -> checkIn(CHECK_MS));
+        Countdown left = new Countdown(store.directories().size() + coordinators.size(),
+                () -> checkIn(CHECK_MS));
         for (LogDirectory each : store.directories())
             purge(() -> forDisk(each), "a disk", left);
         boolean maySearch = skippedSearches.getAndUpdate(count -> Math.max(0, count - 1)) == 0;
         coordinators.forEach((kind, stored) -> {
             if (maySearch && isNearlyFull(kind))
-                stored.find(ids -> purge(() -> forBudget(kind, ids), "the memory budget of " + kind.description(), left));
+                stored.find(ids -> purge(() -> forBudget(kind, ids),
+                        "the memory budget of " + kind.description(), left));
             else
                 left.countDown();
         });
@@ -111,15 +116,18 @@ final class EarlyPurges {
             if (disk.usableBytes(directory.path()) < wanted)
                 store.kept().topicIds().forEach(id -> sizes.put(id, store.kept().bytes(id, directory)));
             directory.removals().removeDue(broker.clock().agreedMs(), wanted);
-            return sizes.isEmpty() ? List.of() : oldest(deletions(), sizes, wanted - disk.usableBytes(directory.path()));
+            return sizes.isEmpty() ? List.of()
+                    : oldest(deletions(), sizes, wanted - disk.usableBytes(directory.path()));
         } catch (IOException e) {
-            LOG.warn("Failed to remove the files of deleted topics from {}: {}", directory.path(), e.toString());
+            LOG.warn("Failed to remove the files of deleted topics from {}: {}", directory.path(),
+                    e.toString());
             return List.of();
         }
     }
 
     private List<KeptTopic> forBudget(StateKind kind, Stream<Uuid> stored) {
-        List<KeptTopic> found = oldest(deletions(), stored.distinct().collect(Collectors.toMap(id -> id, _ -> 1L)), 1);
+        List<KeptTopic> found = oldest(deletions(),
+                stored.distinct().collect(Collectors.toMap(id -> id, _ -> 1L)), 1);
         if (found.isEmpty())
             skippedSearches.set(CHECKS_BETWEEN_SEARCHES);
         return isNearlyFull(kind) ? found : List.of();

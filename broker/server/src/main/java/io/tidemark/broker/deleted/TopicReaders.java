@@ -11,13 +11,16 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
+
 /** Who may read a topic by the ACLs, apart from the super users. */
 record TopicReaders(Set<Grantee> allowed, Set<Grantee> denied) {
     private static final Grantee EVERYBODY = new Grantee("User:*", "*");
 
     record Grantee(String principal, String host) {
         boolean isAmong(Set<Grantee> others) {
-            return Stream.of(this, EVERYBODY, new Grantee(principal, EVERYBODY.host), new Grantee(EVERYBODY.principal, host))
+            return Stream
+                    .of(this, EVERYBODY, new Grantee(principal, EVERYBODY.host),
+                            new Grantee(EVERYBODY.principal, host))
                     .anyMatch(others::contains);
         }
     }
@@ -25,18 +28,21 @@ record TopicReaders(Set<Grantee> allowed, Set<Grantee> denied) {
     static TopicReaders of(String topic, Collection<AclAdded> acls, boolean allowsWithoutAcl) {
         List<AclAdded> matching = acls.stream().filter(each -> matches(each, topic)).toList();
         return matching.isEmpty() && allowsWithoutAcl ? new TopicReaders(Set.of(EVERYBODY), Set.of())
-                : new TopicReaders(grantees(matching, AclPermissionType.ALLOW), grantees(matching, AclPermissionType.DENY));
+                : new TopicReaders(grantees(matching, AclPermissionType.ALLOW),
+                        grantees(matching, AclPermissionType.DENY));
     }
 
     private static boolean matches(AclAdded acl, String topic) {
         String name = acl.getResourceName();
-        return acl.getResourceType() == ResourceType.TOPIC.code() && (acl.getPatternType() == PatternType.PREFIXED.code()
-                ? topic.startsWith(name) : name.equals(topic) || name.equals("*"));
+        return acl.getResourceType() == ResourceType.TOPIC.code()
+                && (acl.getPatternType() == PatternType.PREFIXED.code()
+                        ? topic.startsWith(name) : name.equals(topic) || name.equals("*"));
     }
 
     private static Set<Grantee> grantees(List<AclAdded> acls, AclPermissionType permission) {
         return acls.stream().filter(each -> each.getPermissionType() == permission.code())
-                .filter(each -> each.getOperation() == AclOperation.READ.code() || each.getOperation() == AclOperation.ALL.code())
+                .filter(each -> each.getOperation() == AclOperation.READ.code()
+                        || each.getOperation() == AclOperation.ALL.code())
                 .map(each -> new Grantee(each.getPrincipal(), each.getHost())).collect(Collectors.toSet());
     }
 
@@ -44,9 +50,11 @@ record TopicReaders(Set<Grantee> allowed, Set<Grantee> denied) {
     boolean areAmong(TopicReaders other) {
         List<Grantee> readers = allowed.stream().filter(each -> !each.isAmong(denied)).toList();
         Set<String> principals = readers.stream().map(Grantee::principal).collect(Collectors.toSet());
-        Predicate<Grantee> mayRead = each -> !each.isAmong(denied) && (each.principal.equals(EVERYBODY.principal)
-                || principals.contains(EVERYBODY.principal) || principals.contains(each.principal));
+        Predicate<Grantee> mayRead = each -> !each.isAmong(denied)
+                && (each.principal.equals(EVERYBODY.principal)
+                        || principals.contains(EVERYBODY.principal) || principals.contains(each.principal));
         return readers.isEmpty()
-                || (readers.stream().allMatch(each -> each.isAmong(other.allowed)) && other.denied.stream().noneMatch(mayRead));
+                || (readers.stream().allMatch(each -> each.isAmong(other.allowed))
+                        && other.denied.stream().noneMatch(mayRead));
     }
 }

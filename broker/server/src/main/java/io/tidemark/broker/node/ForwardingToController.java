@@ -29,7 +29,7 @@ final class ForwardingToController implements Forwarding {
     }
 
     private static final BodyCodec CODEC = new BodyCodec(WireLimits.RESPONSES);
- private static final int DELETED_TOPIC_TIMEOUT_MS = 10_000;
+    private static final int DELETED_TOPIC_TIMEOUT_MS = 10_000;
 
     private final Shard shard;
     private final CallSender client;
@@ -88,9 +88,12 @@ final class ForwardingToController implements Forwarding {
     /** With a client id the request is repeated safely, and the response briefly waits until all brokers have the change. */
     @Override
     public void changeDeletedTopic(DeletedTopicsRequest change, Consumer<DeletedTopicsResponse> done) {
-        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY).setOfDeletedTopics(true)
+        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY)
+                .setOfDeletedTopics(true)
                 .setClientId("deleted-topics").setBody(change.toByteString()).build();
-        shard.dispatch(() -> client.forward(request, DELETED_TOPIC_TIMEOUT_MS, outcome -> done.accept(ofDeletedTopic(outcome))),
+        shard.dispatch(
+                () -> client.forward(request, DELETED_TOPIC_TIMEOUT_MS,
+                        outcome -> done.accept(ofDeletedTopic(outcome))),
                 () -> done.accept(ofDeletedTopic(new Outcome.NotDone<>("The node is stopping."))));
     }
 
@@ -101,8 +104,9 @@ final class ForwardingToController implements Forwarding {
                 case Outcome.Answered<ByteString>(ByteString body) -> DeletedTopicsResponse.parseFrom(body);
                 case Outcome.NotDone<ByteString> refused ->
                     failed.setError("The controllers have not made the change: " + refused.reason()).build();
-                case Outcome.Unknown<ByteString> unknown -> failed.setError("It is unknown whether the change was made ("
-                        + unknown.reason() + "): check 'tidemark topics list --deleted'.").build();
+                case Outcome.Unknown<ByteString> unknown ->
+                    failed.setError("It is unknown whether the change was made ("
+                            + unknown.reason() + "): check 'tidemark topics list --deleted'.").build();
             };
         } catch (InvalidProtocolBufferException e) {
             return failed.setError("Failed to parse the controller's response: " + e.getMessage()).build();

@@ -98,7 +98,7 @@ final class ReplicaService implements BrokerService {
                 context.environment().faults(),
                 context.images(), fetchers::get, this::propose, this::copies, damaged, this::extend));
         host.keepDeletedTopics(context.metadataShard());
-recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
+        recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
         logEnds = new LogEndReporter(context.config().nodeId(), context.metadataShard(), host);
         memory = new PartitionMemory(context.config(), context.images(), host,
                 context.budgets().of(StateKind.PARTITIONS));

@@ -31,9 +31,11 @@ record DeltaSentences(ClusterDelta delta, Consumer<String> ofCluster, BiConsumer
             ofCluster.accept("The voters are now " + delta.after().quorum().voters().keySet());
         some(delta.brokers(), "brokers", id -> ofCluster.accept("Broker " + id + " " + broker(id)));
         some(delta.topics().values(), "topics", each -> ofTopic.accept(each.name(), topic(each)));
-        some(delta.purgedTopics(), "deleted topics", each -> ofTopic.accept(each.name(), "was purged after its deletion: "
- + Objects.requireNonNull(delta.after().deletions().history(each.id())).getPurge().getReason()));
-some(delta.configs(), "configurations", this::config);
+        some(delta.purgedTopics(), "deleted topics",
+                each -> ofTopic.accept(each.name(), "was purged after its deletion: "
+                        + Objects.requireNonNull(delta.after().deletions().history(each.id())).getPurge()
+                                .getReason()));
+        some(delta.configs(), "configurations", this::config);
         some(delta.features(), "features", each -> ofCluster
                 .accept("The feature " + each + " is at level " + delta.after().features().level(each)));
         some(delta.credentials(), "passwords",
@@ -66,8 +68,8 @@ some(delta.configs(), "configurations", this::config);
     }
 
     private String topic(TopicDelta topic) {
- if (topic.isCreated() && delta.before().deletions().isKept(topic.id()))
- return "was undeleted";
+        if (topic.isCreated() && delta.before().deletions().isKept(topic.id()))
+            return "was undeleted";
         if (topic.isCreated() || topic.isDeleted())
             return topic.isCreated() ? "was created" : "was deleted";
         int[] changed = topic.changedPartitions().limit(MAX_PARTITIONS + 1).toArray();

@@ -191,7 +191,8 @@ class KafkaDefaultsTest {
         assertThat(TopicKeys.all().stream().filter(ConfigKey::isOwn).map(ConfigKey::name)).containsExactly(
                 "confluent.key.schema.validation", "confluent.key.subject.name.strategy",
                 "confluent.schema.validation.context.name", "confluent.value.schema.validation",
-                "confluent.value.subject.name.strategy", "deletion.protection.enable", "schema.payload.validation");
+                "confluent.value.subject.name.strategy", "deletion.protection.enable",
+                "schema.payload.validation");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.tidemark.broker.deleted;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.StandardAuthorizer;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
+
 class TopicReadersTest {
     /** Compares with the authorizer itself, for random ACLs. */
     @Test
@@ -33,7 +35,8 @@ class TopicReadersTest {
             TopicReaders old = TopicReaders.of("a.old", image.access().acls(), isOpen);
             assertThat(old.areAmong(old)).isTrue();
             if (TopicReaders.of("a.new", image.access().acls(), isOpen).areAmong(old)) {
-                StandardAuthorizer authorizer = StandardAuthorizer.of(new AccessSettings(Set.of(), isOpen), image.access());
+                StandardAuthorizer authorizer = StandardAuthorizer.of(new AccessSettings(Set.of(), isOpen),
+                        image.access());
                 assertThat(readers(authorizer, "a.new")).isSubsetOf(readers(authorizer, "a.old"));
                 accepted++;
             }
@@ -43,11 +46,16 @@ class TopicReadersTest {
 
     private static AclAdded.Builder acl(Randomness random, int number) {
         String name = any(random, List.of("a.old", "a.new", "*", "a.", "a.n"));
-        return AclAdded.newBuilder().setId(UuidValues.of(new Uuid(1, number))).setResourceType(ResourceType.TOPIC.code())
-                .setResourceName(name).setPatternType(("a.n".startsWith(name) ? PatternType.PREFIXED : PatternType.LITERAL).code())
-                .setPrincipal(any(random, List.of("User:ann", "User:bob", "User:*"))).setHost(any(random, List.of("*", "127.0.0.1")))
-                .setOperation(any(random, List.of(AclOperation.READ, AclOperation.ALL, AclOperation.WRITE)).code())
-                .setPermissionType(any(random, List.of(AclPermissionType.ALLOW, AclPermissionType.DENY)).code());
+        return AclAdded.newBuilder().setId(UuidValues.of(new Uuid(1, number)))
+                .setResourceType(ResourceType.TOPIC.code())
+                .setResourceName(name)
+                .setPatternType(("a.n".startsWith(name) ? PatternType.PREFIXED : PatternType.LITERAL).code())
+                .setPrincipal(any(random, List.of("User:ann", "User:bob", "User:*")))
+                .setHost(any(random, List.of("*", "127.0.0.1")))
+                .setOperation(
+                        any(random, List.of(AclOperation.READ, AclOperation.ALL, AclOperation.WRITE)).code())
+                .setPermissionType(
+                        any(random, List.of(AclPermissionType.ALLOW, AclPermissionType.DENY)).code());
     }
 
     private static <T> T any(Randomness random, List<T> values) {
@@ -56,7 +64,8 @@ class TopicReadersTest {
 
     private static List<String> readers(StandardAuthorizer authorizer, String topic) {
         return Stream.of("ann", "bob", "eve").flatMap(user -> Stream.of("127.0.0.1", "127.0.0.2")
-                .filter(host -> authorizer.isAllowed(AccessSettings.principal(user), InetAddress.ofLiteral(host), AclOperation.READ, ResourceType.TOPIC, topic))
+                .filter(host -> authorizer.isAllowed(AccessSettings.principal(user),
+                        InetAddress.ofLiteral(host), AclOperation.READ, ResourceType.TOPIC, topic))
                 .map(host -> user + "@" + host)).toList();
     }
 }

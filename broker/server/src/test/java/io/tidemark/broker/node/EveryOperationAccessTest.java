@@ -155,7 +155,8 @@ class EveryOperationAccessTest {
     void onlyTheDeletedTopicsThatTheClientMayDescribeAreListed() {
         for (String each : List.of("open", "gone"))
             complete.getDeletedTopicsBuilder().addTopicsBuilder().setTopic(each);
-        NodeStatusRequest request = NodeStatusRequest.newBuilder().setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)).build();
+        NodeStatusRequest request = NodeStatusRequest.newBuilder()
+                .setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)).build();
 
         assertThat(ask(request, ON_OPEN).toString()).contains("open").doesNotContain("gone");
     }

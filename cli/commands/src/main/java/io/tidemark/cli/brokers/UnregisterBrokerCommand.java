@@ -48,7 +48,7 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
         if (mayBeAbsent && BrokerSummary.of(observed).stream().noneMatch(each -> each.id() == id))
             return absent;
         check(BrokersCommand.find(observed, id));
- warnOfDeletedTopics(client);
+        warnOfDeletedTopics(client);
         if (isDryRun)
             return "This would unregister broker " + id;
         try {
@@ -63,10 +63,12 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
 
     /** A drain does not move their replicas. */
     private void warnOfDeletedTopics(ClusterClient client) throws CommandException {
-        long kept = DeletedTopicsClient.open(client).all().stream().filter(each -> each.brokers().contains(id)).count();
+        long kept = DeletedTopicsClient.open(client).all().stream()
+                .filter(each -> each.brokers().contains(id)).count();
         if (kept > 0)
-            err().println("Broker %d has replicas of %s; once it is unregistered, an undelete relies on their other replicas"
-                    .formatted(id, ConsoleText.count(kept, "deleted topic")));
+            err().println(
+                    "Broker %d has replicas of %s; once it is unregistered, an undelete relies on their other replicas"
+                            .formatted(id, ConsoleText.count(kept, "deleted topic")));
     }
 
     private void check(BrokerSummary broker) throws CommandException {

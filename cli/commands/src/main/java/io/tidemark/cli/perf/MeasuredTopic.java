@@ -98,7 +98,7 @@ final class MeasuredTopic implements AutoCloseable {
             return;
         try {
             clusterClient.await(clusterClient.admin().deleteTopics(List.of(name)).all());
- DeletedTopicsClient.purgeIfKept(clusterClient, name);
+            DeletedTopicsClient.purgeIfKept(clusterClient, name);
         } catch (CommandException e) {
             err.println("The topic '%s' is still there (%s); 'tidemark topics delete %s --yes' deletes it"
                     .formatted(name, e.getMessage(), name));

@@ -39,8 +39,8 @@ final class DeleteTopicsCommand extends ConnectingCommand {
     @Option(names = "--yes", description = "Confirm the deletion.")
     private boolean isSure;
 
-@Option(names = "--purge", description = "Erase the topics, so that they cannot be undeleted.")
- private boolean purges;
+    @Option(names = "--purge", description = "Erase the topics, so that they cannot be undeleted.")
+    private boolean purges;
 
     @Override
     public Integer call() throws CommandException {
@@ -56,7 +56,8 @@ final class DeleteTopicsCommand extends ConnectingCommand {
     }
 
     /** A topic that is refused, for example a protected one, does not hide that the others are deleted. */
-    private void delete(ClusterClient clusterClient, Collection<TopicDescription> topics) throws CommandException {
+    private void delete(ClusterClient clusterClient, Collection<TopicDescription> topics)
+            throws CommandException {
         Map<String, KafkaFuture<Void>> results = clusterClient.admin().deleteTopics(names).topicNameValues();
         List<CommandException> failures = new ArrayList<>();
         for (TopicDescription each : topics) {
@@ -73,12 +74,18 @@ final class DeleteTopicsCommand extends ConnectingCommand {
             throw failures.getFirst();
     }
 
-    private CommandException unconfirmed(ClusterClient clusterClient, Collection<TopicDescription> topics) throws CommandException {
-        List<TopicPartition> partitions = topics.stream().flatMap(each -> TopicPartitions.of(each).stream()).toList();
+    private CommandException unconfirmed(ClusterClient clusterClient, Collection<TopicDescription> topics)
+            throws CommandException {
+        List<TopicPartition> partitions = topics.stream().flatMap(each -> TopicPartitions.of(each).stream())
+                .toList();
         String records = records(clusterClient, partitions);
-        long keptMs = purges ? 0 : names.stream().mapToLong(DeletedTopicsClient.open(clusterClient)::retentionMs).min().orElse(0);
-        return new CommandException("Nothing was deleted: '%s' would be deleted %s, with %s; add --yes to confirm".formatted(
-                String.join("', '", names), keptMs == 0 ? "permanently" : "and kept for up to " + Wording.duration(keptMs), records + consequence()));
+        long keptMs = purges ? 0 : names.stream()
+                .mapToLong(DeletedTopicsClient.open(clusterClient)::retentionMs).min().orElse(0);
+        return new CommandException(
+                "Nothing was deleted: '%s' would be deleted %s, with %s; add --yes to confirm".formatted(
+                        String.join("', '", names),
+                        keptMs == 0 ? "permanently" : "and kept for up to " + Wording.duration(keptMs),
+                        records + consequence()));
     }
 
     private String consequence() {

@@ -25,8 +25,8 @@ final class ListTopicsCommand extends ConnectingCommand {
     @Option(names = "--internal", description = "Include internal topics.")
     private boolean internal;
 
- @Option(names = "--deleted", description = "List the deleted topics that can be undeleted instead.")
- private boolean deleted;
+    @Option(names = "--deleted", description = "List the deleted topics that can be undeleted instead.")
+    private boolean deleted;
 
     @Option(names = "--json", description = "One JSON object per line for each topic.")
     private boolean json;
@@ -34,8 +34,8 @@ final class ListTopicsCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         if (deleted)
- return listDeleted();
-List<TopicSummary> topics;
+            return listDeleted();
+        List<TopicSummary> topics;
         MetadataFreshness freshness;
         try (ClusterClient clusterClient = options.connect()) {
             freshness = clusterClient.checkFreshness();
@@ -60,10 +60,12 @@ List<TopicSummary> topics;
             topics.forEach(new JsonLines(out())::write);
         } else {
             Table table = new Table("TOPIC", "ID", "PARTITIONS", "DELETED", "KEPT UNTIL", "NAME");
-            topics.forEach(each -> table.row(each.topic(), each.id(), each.partitions(), time(each.deletedAtMs()),
-                    time(each.keptUntilMs()), each.nameTaken() ? "taken" : "free"));
+            topics.forEach(
+                    each -> table.row(each.topic(), each.id(), each.partitions(), time(each.deletedAtMs()),
+                            time(each.keptUntilMs()), each.nameTaken() ? "taken" : "free"));
             table.print(out(), "");
-            out().println(topics.isEmpty() ? "No deleted topics" : ConsoleText.count(topics.size(), "deleted topic"));
+            out().println(topics.isEmpty() ? "No deleted topics"
+                    : ConsoleText.count(topics.size(), "deleted topic"));
         }
         freshness.require();
         return 0;

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 /** Erases deleted topics. Without {@code --yes} it only reports which. */
-@Command(name = "purge", description = "Erases a deleted topic, so that it cannot be undeleted any more.",
- footer = {"", "Example:", "  tidemark topics purge orders --yes"})
+@Command(name = "purge", description = "Erases a deleted topic, so that it cannot be undeleted any more.", footer = {
+    "", "Example:", "  tidemark topics purge orders --yes"})
 final class PurgeTopicCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME", description = "The name that the topic had.")
     private String name;
@@ -35,7 +36,8 @@ final class PurgeTopicCommand extends ConnectingCommand {
             throw new CommandException("Give either --id or --all");
         try (ClusterClient cluster = options.connectForChange()) {
             DeletedTopicsClient deleted = DeletedTopicsClient.open(cluster);
-            List<DeletedTopicSummary> topics = all && !deleted.named(name).isEmpty() ? deleted.named(name) : List.of(deleted.find(name, id));
+            List<DeletedTopicSummary> topics = all && !deleted.named(name).isEmpty() ? deleted.named(name)
+                    : List.of(deleted.find(name, id));
             boolean purges = isSure && !isDryRun;
             for (DeletedTopicSummary each : topics) {
                 if (purges)

@@ -10,9 +10,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 /** Brings a deleted topic back. It never replaces the topic that has the name now. */
-@Command(name = "undelete", description = "Brings a deleted topic back, with its records, configs and groups' offsets.",
- footer = {"", "Examples:", "  tidemark topics undelete orders", "  tidemark topics undelete orders --as orders-old"})
+@Command(name = "undelete", description = "Brings a deleted topic back, with its records, configs and groups' offsets.", footer = {
+    "", "Examples:", "  tidemark topics undelete orders",
+    "  tidemark topics undelete orders --as orders-old"})
 final class UndeleteTopicCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME", description = "The name that the topic had.")
     private String name;
@@ -32,10 +34,12 @@ final class UndeleteTopicCommand extends ConnectingCommand {
             DeletedTopicsClient deleted = DeletedTopicsClient.open(cluster);
             DeletedTopicSummary topic = deleted.find(name, id);
             if (newName == null && topic.nameTaken())
-                throw new CommandException("Another topic has the name '" + name + "' now. Add --as NEW, or delete that"
-                        + " topic first and add --id " + topic.id());
+                throw new CommandException(
+                        "Another topic has the name '" + name + "' now. Add --as NEW, or delete that"
+                                + " topic first and add --id " + topic.id());
             int leaderless = deleted.undelete(name, topic.id(), newName == null ? name : newName, isDryRun);
-            out().println((isDryRun ? "Would undelete '" : "Undeleted '") + name + (newName == null ? "" : "' as '" + newName)
+            out().println((isDryRun ? "Would undelete '" : "Undeleted '") + name
+                    + (newName == null ? "" : "' as '" + newName)
                     + "' with " + ConsoleText.count(topic.partitions(), "partition"));
             if (leaderless > 0)
                 out().println("No running replica of " + ConsoleText.count(leaderless, "partition")

@@ -61,9 +61,9 @@ public final class ForwardService {
         ForwardRequest request = RepeatPolicy.decode(received);
         if (request.getApiKey() == NodeStatusApi.KEY) {
             if (request.getOfDeletedTopics())
- changeDeletedTopic(request, reply);
- else
- changeMirror(request, reply);
+                changeDeletedTopic(request, reply);
+            else
+                changeMirror(request, reply);
             return;
         }
         if (!ForwardedRequest.isKnown(request)) {
@@ -145,11 +145,15 @@ public final class ForwardService {
     }
 
     private void changeDeletedTopic(ForwardRequest request, Consumer<ForwardResponse> reply) {
-        submitWithPolicies(DeduplicatedCommand.of(request, new ForwardedDeletedTopicChange(request.getBody()), controller),
-                outcome -> reply.accept(completed(outcome, (_, why) -> ForwardedDeletedTopicChange.refused(why))));
+        submitWithPolicies(
+                DeduplicatedCommand.of(request, new ForwardedDeletedTopicChange(request.getBody()),
+                        controller),
+                outcome -> reply
+                        .accept(completed(outcome, (_, why) -> ForwardedDeletedTopicChange.refused(why))));
     }
 
-    private void submitWithPolicies(ControllerCommand<ForwardResponse> command, Consumer<Outcome<ForwardResponse>> done) {
+    private void submitWithPolicies(ControllerCommand<ForwardResponse> command,
+            Consumer<Outcome<ForwardResponse>> done) {
         if (policies != null && policies.hasAny())
             new PolicyCheckedCommand<>(command, command).submit(controller, policies, done);
         else

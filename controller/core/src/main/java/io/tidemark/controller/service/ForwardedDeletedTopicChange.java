@@ -11,6 +11,7 @@ import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.topic.ChangeDeletedTopic;
+
 /**
  * A change of a deleted topic as a command, parsed when it is decided.
  *
@@ -23,7 +24,8 @@ record ForwardedDeletedTopicChange(ByteString body) implements ControllerCommand
             var result = ChangeDeletedTopic.decide(image, DeletedTopicsRequest.parseFrom(body), context);
             return new ControllerResult<>(result.records(), answered(result.response()));
         } catch (InvalidProtocolBufferException e) {
-            return ControllerResult.withoutRecords(refused("Failed to parse " + this + ": " + e.getMessage()));
+            return ControllerResult
+                    .withoutRecords(refused("Failed to parse " + this + ": " + e.getMessage()));
         }
     }
 
@@ -32,7 +34,8 @@ record ForwardedDeletedTopicChange(ByteString body) implements ControllerCommand
     }
 
     private static ForwardResponse answered(DeletedTopicsResponse response) {
-        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.toByteString()).build();
+        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.toByteString())
+                .build();
     }
 
     @Override

@@ -439,7 +439,8 @@ public final class ControllerNode implements AutoCloseable {
 
     private PeriodicSweep topicPurges(QuorumController active, Clock clock) {
         return new PeriodicSweep(shard(), active, TopicPurges.INTERVAL_MS,
-                () -> active.committed().deletions().keptById().isEmpty() ? null : new TopicPurges(clock.agreedMs()));
+                () -> active.committed().deletions().keptById().isEmpty() ? null
+                        : new TopicPurges(clock.agreedMs()));
     }
 
     /** Removes expired delegation tokens. */

@@ -79,8 +79,10 @@ final class RestoreCommand extends StoreCommand {
         }
         for (CatalogTopic each : chosen) {
             if (stored.isKept(each.topicId()))
- throw new CommandException("This cluster keeps the deleted topic '%s'; 'tidemark topics undelete' brings all of it back".formatted(each.name()));
-Optional<String> user = stored.userOf(each.id(), each.name());
+                throw new CommandException(
+                        "This cluster keeps the deleted topic '%s'; 'tidemark topics undelete' brings all of it back"
+                                .formatted(each.name()));
+            Optional<String> user = stored.userOf(each.id(), each.name());
             if (user.isPresent() && !isForced && !stored.isInCluster(each.topicId()))
                 throw new CommandException(
                         user.get()

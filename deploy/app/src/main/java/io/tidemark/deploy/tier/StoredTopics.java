@@ -34,7 +34,7 @@ final class StoredTopics {
     private final List<CatalogTopic> topics;
     private final Collection<CatalogHeartbeat> heartbeats;
     private final Map<Uuid, Boolean> inCluster = new HashMap<>();
- private @Nullable Set<String> keptIds;
+    private @Nullable Set<String> keptIds;
 
     /** @param problems gets a sentence for each object that cannot be used */
     StoredTopics(ClusterClient cluster, Catalog catalog, Consumer<String> problems) throws IOException {
@@ -84,7 +84,8 @@ final class StoredTopics {
     /** Returns whether the cluster has deleted a topic, and can still undelete it. */
     boolean isKept(Uuid topicId) throws CommandException {
         if (keptIds == null)
-            keptIds = DeletedTopicsClient.open(cluster).all().stream().map(DeletedTopicSummary::id).collect(Collectors.toSet());
+            keptIds = DeletedTopicsClient.open(cluster).all().stream().map(DeletedTopicSummary::id)
+                    .collect(Collectors.toSet());
         return keptIds.contains(topicId.toString());
     }
 

@@ -89,8 +89,10 @@ final class SweepCommand extends StoreCommand {
                         "This cluster has the topic '%s'; 'tidemark topics delete %s' deletes it"
                                 .formatted(name, name));
             if (topics.isKept(id))
- throw new CommandException("This cluster keeps the deleted topic '%s'; 'tidemark topics purge' erases it".formatted(name));
-Optional<String> user = topics.userOf(id.toString(), name);
+                throw new CommandException(
+                        "This cluster keeps the deleted topic '%s'; 'tidemark topics purge' erases it"
+                                .formatted(name));
+            Optional<String> user = topics.userOf(id.toString(), name);
             if (user.isPresent())
                 throw new CommandException(user.get() + "; delete the topic there");
             if (topic != null && topics.isBeingRestored(topic))

@@ -21,6 +21,7 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * The logs of deleted topics that can be undeleted. They are closed, and their directories are named by the topic's id.
  * Each change can be repeated after a crash. A directory that fails goes offline. Thread-safe as long as one thread at a
@@ -125,10 +126,12 @@ public final class KeptLogs {
     }
 
     /** The checkpoints drop the logs before the renames: otherwise a start would report the names as lost. */
-    private void keep(LogDirectory directory, Map<TopicIdPartition, PartitionLog> leaving) throws IOException {
+    private void keep(LogDirectory directory, Map<TopicIdPartition, PartitionLog> leaving)
+            throws IOException {
         for (Map.Entry<TopicIdPartition, PartitionLog> each : leaving.entrySet()) {
             TopicPartition partition = each.getKey().topicPartition();
-            seal(each.getValue(), lostAtStart.contains(partition) || directory.lost().partitions().contains(partition));
+            seal(each.getValue(),
+                    lostAtStart.contains(partition) || directory.lost().partitions().contains(partition));
         }
         directory.removeLogs(leaving.keySet().stream().map(TopicIdPartition::topicPartition).toList());
         for (Map.Entry<TopicIdPartition, PartitionLog> each : leaving.entrySet()) {
@@ -171,7 +174,8 @@ public final class KeptLogs {
         KeptLog added = new KeptLog(directory, name, bytes);
         KeptLog other = take(new TopicIdPartition(name.keptTopicId(), name.topicPartition()));
         if (other == null)
-            logs.computeIfAbsent(name.keptTopicId(), _ -> new ConcurrentHashMap<>()).put(name.topicPartition().partition(), added);
+            logs.computeIfAbsent(name.keptTopicId(), _ -> new ConcurrentHashMap<>())
+                    .put(name.topicPartition().partition(), added);
         else
             List.of(added, other).forEach(each -> setAside(each, "the partition has two kept logs"));
     }
@@ -211,7 +215,8 @@ public final class KeptLogs {
         logs.remove(topicId);
     }
 
-    private void restore(LogDirectory directory, Map<TopicPartition, KeptLog> returning, Uuid topicId) throws IOException {
+    private void restore(LogDirectory directory, Map<TopicPartition, KeptLog> returning, Uuid topicId)
+            throws IOException {
         Map<TopicPartition, KeptOffsets> offsets = new LinkedHashMap<>();
         for (Map.Entry<TopicPartition, KeptLog> each : returning.entrySet()) {
             Path place = directory.path().resolve(PartitionDirectoryName.ofLog(each.getKey()).toString());
@@ -244,7 +249,8 @@ public final class KeptLogs {
         for (KeptLog log : logs.getOrDefault(topicId, Map.of()).values())
             change(log.directory(), () -> {
                 if (disk.exists(log.path()))
-                    log.directory().removals().mark(log.path(), log.name().topicPartition(), filesUntilMs, setup.randomness());
+                    log.directory().removals().mark(log.path(), log.name().topicPartition(), filesUntilMs,
+                            setup.randomness());
             });
         logs.remove(topicId);
     }

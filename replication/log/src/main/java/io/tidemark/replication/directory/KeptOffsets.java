@@ -10,13 +10,15 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+
 /**
  * The offsets of a kept log, which the checkpoints do not list since they go by names. The file {@code kept-offsets} in
  * its directory has them in one line, after the version 0. An empty log has no such file.
  *
  * @param endOffset the log is synced up to here, so one that ends earlier has lost records
  */
-record KeptOffsets(long logStartOffset, long recoveryPoint, long highWatermark, long cleanedUpTo, long endOffset) {
+record KeptOffsets(long logStartOffset, long recoveryPoint, long highWatermark, long cleanedUpTo,
+        long endOffset) {
     static final String FILE_NAME = "kept-offsets";
     static final KeptOffsets NONE = new KeptOffsets(0, 0, 0, 0, 0);
 
@@ -51,8 +53,9 @@ record KeptOffsets(long logStartOffset, long recoveryPoint, long highWatermark, 
     }
 
     void write(Disk disk, Path log) throws IOException {
-        file(disk, log).write(LongStream.of(0, logStartOffset, recoveryPoint, highWatermark, cleanedUpTo, endOffset)
-                .mapToObj(Long::toString).collect(Collectors.joining(" ", "", "\n")));
+        file(disk, log)
+                .write(LongStream.of(0, logStartOffset, recoveryPoint, highWatermark, cleanedUpTo, endOffset)
+                        .mapToObj(Long::toString).collect(Collectors.joining(" ", "", "\n")));
     }
 
     CheckpointedOffsets checkpointed() {

@@ -50,7 +50,7 @@ public final class LogDirectory implements AutoCloseable {
     private final NewLogsFile newLogs;
 
     private final DiskSpace space;
- private final DelayedRemovals removals;
+    private final DelayedRemovals removals;
     private volatile DirectoryWrites writes = DirectoryWrites.UNLIMITED;
     private volatile @Nullable IOException failure;
 
@@ -72,7 +72,7 @@ public final class LogDirectory implements AutoCloseable {
         this.newLogs = new NewLogsFile(disk, path);
         previousRun.addCreated(newLogs.read());
         this.space = new DiskSpace(disk, path);
- this.removals = new DelayedRemovals(disk, path);
+        this.removals = new DelayedRemovals(disk, path);
     }
 
     /** Whether a registered broker has evidently used a directory. The directory need not exist. */
@@ -129,11 +129,11 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /** The logs of deleted topics whose files are still to be removed. */
- public DelayedRemovals removals() {
- return removals;
-}
+    public DelayedRemovals removals() {
+        return removals;
+    }
 
-/** How its disk keeps up with the writers. */
+    /** How its disk keeps up with the writers. */
     public DirectoryWrites writes() {
         return writes;
     }
@@ -258,7 +258,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /** As {@link #beginRemoval}, for files that stay until a time. */
-    void delayRemoval(TopicPartition partition, PartitionLog log, long dueMs, Randomness randomness) throws IOException {
+    void delayRemoval(TopicPartition partition, PartitionLog log, long dueMs, Randomness randomness)
+            throws IOException {
         try {
             removals.mark(log.directory(), partition, dueMs, randomness);
             disk.syncDirectory(path);

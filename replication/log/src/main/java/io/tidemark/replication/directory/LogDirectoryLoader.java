@@ -71,7 +71,7 @@ final class LogDirectoryLoader {
 
     /** The directories of the unfinished copies that {@link #run} has found. */
     private final Map<Path, TopicPartition> copies = new LinkedHashMap<>();
- private final List<PartitionDirectoryName> kept = new ArrayList<>();
+    private final List<PartitionDirectoryName> kept = new ArrayList<>();
 
     /**
      * Aborts the opening. After a clean shutdown it is never set: logs open fast then, and can be closed cleanly again.
@@ -203,21 +203,24 @@ final class LogDirectoryLoader {
     Map<TopicPartition, PartitionLog> openKept(Map<TopicPartition, KeptOffsets> wanted) {
         Map<TopicPartition, PartitionLog> opened = new ConcurrentHashMap<>();
         Queue<Map.Entry<TopicPartition, KeptOffsets>> queue = new ConcurrentLinkedQueue<>(wanted.entrySet());
-        inParallel("log-opening", Collections.nCopies(Math.min(wanted.size(), setup.recoveryThreads()), () -> {
-            LogEnvironment environment = newEnvironment();
-            for (var next = queue.poll(); next != null; next = queue.poll()) {
-                PartitionLog log = openKept(next.getKey(), next.getValue(), environment);
-                if (log != null)
-                    opened.put(next.getKey(), log);
-            }
-        }));
+        inParallel("log-opening",
+                Collections.nCopies(Math.min(wanted.size(), setup.recoveryThreads()), () -> {
+                    LogEnvironment environment = newEnvironment();
+                    for (var next = queue.poll(); next != null; next = queue.poll()) {
+                        PartitionLog log = openKept(next.getKey(), next.getValue(), environment);
+                        if (log != null)
+                            opened.put(next.getKey(), log);
+                    }
+                }));
         return opened;
     }
 
-    private @Nullable PartitionLog openKept(TopicPartition partition, KeptOffsets offsets, LogEnvironment environment) {
+    private @Nullable PartitionLog openKept(TopicPartition partition, KeptOffsets offsets,
+            LogEnvironment environment) {
         Path path = directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString());
         try {
-            LogRecovery recovery = new LogRecovery(new SegmentFiles(path, environment, directory.failureListener()),
+            LogRecovery recovery = new LogRecovery(
+                    new SegmentFiles(path, environment, directory.failureListener()),
                     setup.configs().apply(partition), offsets.checkpointed(), new StopRequest());
             recovery.afterProcessCrash(); // All records were synced, so damage among them is no torn write.
             PartitionLog log = recovery.open();

@@ -73,14 +73,14 @@ public final class LogStore implements AutoCloseable {
     private final Map<TopicPartition, LogDirectory> directoryOf = new ConcurrentHashMap<>();
     private final Set<TopicPartition> preparedDeletions = ConcurrentHashMap.newKeySet();
     private final LogMoves moves;
- private final KeptLogs kept;
+    private final KeptLogs kept;
     private final LongAdder moveCount = new LongAdder();
 
     private LogStore(Setup setup) {
         this.setup = setup;
         this.directories = new LogDirectories(setup);
         this.moves = new LogMoves(this, setup);
- this.kept = new KeptLogs(this, setup);
+        this.kept = new KeptLogs(this, setup);
     }
 
     /**
@@ -116,7 +116,7 @@ public final class LogStore implements AutoCloseable {
                     .forEach((partition, log) -> addFound(new DuplicateLog(partition, log, directory)));
         }
         loaders.forEach(each -> each.addKeptTo(kept));
-Set<TopicPartition> lost = lostLogs();
+        Set<TopicPartition> lost = lostLogs();
         loaders.forEach(each -> each.resolveUnfinishedCopies(
                 partition -> logs.containsKey(partition) && !lost.contains(partition)));
     }
@@ -335,7 +335,8 @@ Set<TopicPartition> lost = lostLogs();
     }
 
     /** Returns the log of a topic's partition, which may be a duplicate that the start has not chosen; or null. */
-    @Nullable PartitionLog existing(TopicPartition partition, Uuid topicId) {
+    @Nullable
+    PartitionLog existing(TopicPartition partition, Uuid topicId) {
         PartitionLog chosen = logs.get(partition);
         if (chosen != null) {
             if (PartitionMetadata.claim(setup.disk(), chosen, topicId))
@@ -390,7 +391,8 @@ Set<TopicPartition> lost = lostLogs();
         if (delayMs == 0)
             return directory.beginRemoval(partition, log, setup.randomness());
         long nowMs = setup.clock().wallMs();
-        directory.delayRemoval(partition, log, nowMs + Math.min(delayMs, Long.MAX_VALUE - nowMs), setup.randomness());
+        directory.delayRemoval(partition, log, nowMs + Math.min(delayMs, Long.MAX_VALUE - nowMs),
+                setup.randomness());
         return null;
     }
 

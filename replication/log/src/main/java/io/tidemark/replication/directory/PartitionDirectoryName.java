@@ -45,7 +45,7 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
         /** A log that is no replica of this node, and is kept for the operator. */
         STRAY("-stray"),
         /** The log of a deleted topic that can be undeleted; UNIQUE is the topic's id. */
- KEPT("-kept");
+        KEPT("-kept");
 
         private final String suffix;
 
@@ -64,9 +64,11 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
     }
 
     /** As {@link #toDelete}, for files that stay until a time. The name has it, so that it holds across a restart. */
-    static PartitionDirectoryName toDeleteAt(TopicPartition topicPartition, long wallMs, Randomness randomness) {
+    static PartitionDirectoryName toDeleteAt(TopicPartition topicPartition, long wallMs,
+            Randomness randomness) {
         String time = HexFormat.of().toHexDigits(Math.min(wallMs, MAX_TIME_MS), TIME_DIGITS);
-        return truncated(topicPartition, Role.DELETE, (DELAYED + time + newUnique(randomness)).substring(0, UNIQUE_LENGTH));
+        return truncated(topicPartition, Role.DELETE,
+                (DELAYED + time + newUnique(randomness)).substring(0, UNIQUE_LENGTH));
     }
 
     /** The time of {@link #toDeleteAt}; 0 for any other name. */
@@ -78,7 +80,8 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
     static PartitionDirectoryName kept(TopicPartition topicPartition, Uuid topicId) {
         HexFormat hex = HexFormat.of();
         return truncated(topicPartition, Role.KEPT,
-                hex.toHexDigits(topicId.getMostSignificantBits()) + hex.toHexDigits(topicId.getLeastSignificantBits()));
+                hex.toHexDigits(topicId.getMostSignificantBits())
+                        + hex.toHexDigits(topicId.getLeastSignificantBits()));
     }
 
     /** The id of {@link #kept}. */
@@ -118,7 +121,7 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
         Role role = switch (suffixed.group(2)) {
             case "delete" -> Role.DELETE;
             case "future" -> Role.FUTURE;
- case "kept" -> Role.KEPT;
+            case "kept" -> Role.KEPT;
             case String stray -> Role.STRAY;
         };
         return parse(name.substring(0, suffixed.start()), role, suffixed.group(1));

@@ -1,6 +1,8 @@
 package io.tidemark.replication.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
@@ -22,7 +24,6 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 class KeptLogsTest {
     private static final Path DATA = Path.of("/data");
@@ -37,7 +38,9 @@ class KeptLogsTest {
         FailingFaultHandler faults = new FailingFaultHandler();
         SeededRandomness random = new SeededRandomness(1);
         LogEnvironment owner = new LogEnvironment(disk, clock, random, faults, 10);
-        return LogStore.open(new LogStore.Setup(disk, clock, random, faults, _ -> owner, _ -> LogConfig.DEFAULT, 1), List.of(DATA), 1, "cluster");
+        return LogStore.open(
+                new LogStore.Setup(disk, clock, random, faults, _ -> owner, _ -> LogConfig.DEFAULT, 1),
+                List.of(DATA), 1, "cluster");
     }
 
     /** Returns a store with a retired log: its start is 1, its high watermark 2 and its end 3. */
@@ -55,7 +58,8 @@ class KeptLogsTest {
     }
 
     private static void keep(LogStore store) {
-        store.kept().keep(Set.of(ORDERS.topic(), RENAMED.topic()), Set.of(ID), each -> each.topicPartition().equals(RENAMED));
+        store.kept().keep(Set.of(ORDERS.topic(), RENAMED.topic()), Set.of(ID),
+                each -> each.topicPartition().equals(RENAMED));
     }
 
     private static void rename(LogStore store) {
@@ -68,7 +72,8 @@ class KeptLogsTest {
         LogStore store = open();
         rename(store);
         PartitionLog log = Objects.requireNonNull(store.log(RENAMED));
-        assertThat(List.of(log.logStartOffset(), log.highWatermark(), log.logEndOffset())).containsExactly(1L, 2L, 3L);
+        assertThat(List.of(log.logStartOffset(), log.highWatermark(), log.logEndOffset())).containsExactly(1L,
+                2L, 3L);
         assertThat(store.lostLogs()).isEmpty();
         assertThat(logs()).containsExactly(RENAMED.toString());
     }

@@ -8,6 +8,7 @@ import io.tidemark.testing.bench.log.FullPageCache;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.ClientProtocol;
 import io.tidemark.testing.cluster.CreatedTopics;
+import io.tidemark.testing.cluster.DiscardedTopics;
 import io.tidemark.testing.cluster.KafkaCluster;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.io.IOException;
@@ -155,7 +156,7 @@ final class ThroughputPart implements Part {
         Map<String, Object> settings = new HashMap<>(protocol.clientSettings());
         settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers());
         try (Admin admin = Admin.create(settings)) {
-            return admin.deleteTopics(List.of(topic)).all().get(60, TimeUnit.SECONDS);
+            return DiscardedTopics.delete(admin, List.of(topic)).get(60, TimeUnit.SECONDS);
         }
     }
 }

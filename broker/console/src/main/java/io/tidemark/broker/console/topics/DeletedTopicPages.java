@@ -12,10 +12,10 @@ import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.DeletedTopicSummary;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
-import java.util.List;
+
 /** Lists, undeletes and purges deleted topics. */
 public final class DeletedTopicPages {
-    
+
     public record DeletedTopicList(Paged<DeletedTopicSummary> topics) implements View {}
 
     public record UndeleteTopicForm(DeletedTopicSummary topic) implements View {}
@@ -26,7 +26,9 @@ public final class DeletedTopicPages {
 
     static void addTo(Routes routes) {
         routes.page("topics-deleted", visit -> new FullPage(MenuItem.TOPICS, "Deleted topics",
-                new DeletedTopicList(Paged.byName(visit, DeletedTopicsClient.open(visit.cluster()).all().reversed(), DeletedTopicSummary::topic))));
+                new DeletedTopicList(
+                        Paged.byName(visit, DeletedTopicsClient.open(visit.cluster()).all().reversed(),
+                                DeletedTopicSummary::topic))));
         routes.page("topic-undelete", visit -> new FullPage(MenuItem.TOPICS, "Undelete topic",
                 new UndeleteTopicForm(find(visit))));
         routes.action("topic-undelete", DeletedTopicPages::undelete);
@@ -41,7 +43,8 @@ public final class DeletedTopicPages {
 
     private static PageResult undelete(Visit visit) throws CommandException {
         String name = visit.require("as").strip();
-        DeletedTopicsClient.open(visit.cluster()).undelete(visit.require("name"), visit.require("id"), name, false);
+        DeletedTopicsClient.open(visit.cluster()).undelete(visit.require("name"), visit.require("id"), name,
+                false);
         return new SeeOther(Href.topic(name), "Undeleted " + name);
     }
 

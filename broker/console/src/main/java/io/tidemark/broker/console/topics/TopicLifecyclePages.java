@@ -41,7 +41,7 @@ public final class TopicLifecyclePages {
         routes.action("topic-grow", TopicLifecyclePages::addPartitions);
         routes.page("topic-delete", TopicLifecyclePages::previewDeletion);
         routes.action("topic-delete", TopicLifecyclePages::delete);
- DeletedTopicPages.addTo(routes);
+        DeletedTopicPages.addTo(routes);
     }
 
     private static PageResult create(Visit visit) throws CommandException {
@@ -77,7 +77,7 @@ public final class TopicLifecyclePages {
         TopicDescription topic = visit.cluster().topic(visit.require("name"), AclOperation.DELETE);
         return new FullPage(MenuItem.TOPICS, "Delete topic",
                 new DeleteTopicForm(topic, TopicLogs.read(visit.cluster(), List.of(topic)).totals(topic),
- DeletedTopicsClient.open(visit.cluster()).retentionMs(topic.name())));
+                        DeletedTopicsClient.open(visit.cluster()).retentionMs(topic.name())));
     }
 
     /** Deletes the topic that was shown, and not one that has taken its name since. */
@@ -91,7 +91,7 @@ public final class TopicLifecyclePages {
         cluster.await(
                 cluster.admin().deleteTopics(TopicCollection.ofTopicIds(List.of(topic.topicId()))).all());
         if (visit.flag("purge"))
- DeletedTopicsClient.open(cluster).purgeDeleted(topic);
-return new SeeOther(Href.to("topics"), "Deleted " + topic.name());
+            DeletedTopicsClient.open(cluster).purgeDeleted(topic);
+        return new SeeOther(Href.to("topics"), "Deleted " + topic.name());
     }
 }

@@ -96,7 +96,7 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
     }
 
     private Stream<String> readers(GroupsState state, String topic) {
- TopicImage known = broker.images().get().topics().topic(topic);
+        TopicImage known = broker.images().get().topics().topic(topic);
         return state.groupIds().stream().filter(id -> {
             StoredShareGroup share = state.shareGroup(id);
             return share == null ? state.offsets(id).ofTopics(topic::equals).iterator().hasNext()

@@ -19,6 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Moves the offsets of deleted, undeleted and purged topics to their {@link OffsetPlaces}. A pass over the groups runs in
  * slices, after each such change and when the coordinator starts. It is repeated while a transaction or an error holds
@@ -27,9 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeptOffsetMoves {
     static final long RETRY_MS = 1_000;
 
-    private enum MoveTimer {
-        NEXT_SLICE
-    }
+    private enum MoveTimer { NEXT_SLICE }
 
     private final Supplier<ClusterImage> images;
     /** The topics whose deletion this coordinator has seen since the last complete pass, by their names. */
@@ -91,7 +90,8 @@ public final class KeptOffsetMoves {
         List<GroupRecord> records = new ArrayList<>();
         NavigableSet<String> groupIds = state.groupIds();
         String groupId = groupIds.ceiling(Objects.requireNonNull(next));
-        for (int passed = 0; groupId != null && passed < ObsoleteOffsets.PER_SLICE; groupId = groupIds.higher(groupId)) {
+        for (int passed = 0; groupId != null
+                && passed < ObsoleteOffsets.PER_SLICE; groupId = groupIds.higher(groupId)) {
             OffsetTable stored = state.offsets(groupId);
             Set<TopicPartition> pending = state.pendingOffsets(groupId).keySet();
             List<GroupRecord> possible = places.moves(groupId, stored, _ -> true, pending::contains);

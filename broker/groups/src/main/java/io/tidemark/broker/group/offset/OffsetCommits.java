@@ -44,11 +44,11 @@ public final class OffsetCommits {
     private final GroupMembers members;
     private final GroupBudgets budgets;
     private final Predicate<Uuid> isMirrored;
- private final Supplier<ClusterImage> images;
+    private final Supplier<ClusterImage> images;
 
     OffsetCommits(int metadataMaxBytes, GroupMembers members, GroupBudgets budgets,
             Predicate<Uuid> isMirrored, Supplier<ClusterImage> images) {
- this.images = images;
+        this.images = images;
         this.isMirrored = isMirrored;
         this.metadataMaxBytes = metadataMaxBytes;
         this.members = members;

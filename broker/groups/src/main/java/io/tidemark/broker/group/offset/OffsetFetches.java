@@ -41,7 +41,8 @@ final class OffsetFetches {
      *
      * @param isStable whether only stable offsets are requested
      */
-    static OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup request, boolean isStable, OffsetPlaces places,
+    static OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup request, boolean isStable,
+            OffsetPlaces places,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         String groupId = request.groupId();
         GroupsState committed = step.committed();
@@ -61,8 +62,8 @@ final class OffsetFetches {
         List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         offsets.forEach((partition, offset) -> {
             if (OffsetPlaces.isHidden(partition.topic()))
- return;
-if (topics.isEmpty() || !topics.getLast().name().equals(partition.topic()))
+                return;
+            if (topics.isEmpty() || !topics.getLast().name().equals(partition.topic()))
                 topics.add(new OffsetFetchResponseTopics().setName(partition.topic()));
             topics.getLast().partitions().add(response(partition, offset));
         });

@@ -18,6 +18,7 @@ import java.util.stream.StreamSupport;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Where one image wants the offsets of deleted and undeleted topics. The log stores offsets by topic name, and the name
  * of a deleted topic is free. So its offsets move to {@code ~TOPICID}, which no topic can be named, and from there to
@@ -38,7 +39,8 @@ public record OffsetPlaces(ClusterImage image, Map<String, Uuid> deletedByName) 
     /** Returns the ids of the deleted topics whose offsets a coordinator stores. Lazy; takes time with all offsets. */
     public static Stream<Uuid> hiddenTopics(GroupsState state) {
         return state.groupIds().stream()
-                .flatMap(id -> StreamSupport.stream(state.offsets(id).ofTopics(OffsetPlaces::isHidden).spliterator(), false))
+                .flatMap(id -> StreamSupport
+                        .stream(state.offsets(id).ofTopics(OffsetPlaces::isHidden).spliterator(), false))
                 .map(each -> each.getValue().topicId());
     }
 
@@ -84,7 +86,8 @@ public record OffsetPlaces(ClusterImage image, Map<String, Uuid> deletedByName) 
             OffsetTable stored = state.offsets(each.groupId());
             CommittedOffset before = mayMove(each.partition().topic()) ? stored.get(each.partition()) : null;
             if (before != null && moveOf(each.partition(), before) != null)
-                return moves(each.groupId(), stored, this::mayMove, state.pendingOffsets(each.groupId())::containsKey);
+                return moves(each.groupId(), stored, this::mayMove,
+                        state.pendingOffsets(each.groupId())::containsKey);
         }
         return List.of();
     }
@@ -95,12 +98,14 @@ public record OffsetPlaces(ClusterImage image, Map<String, Uuid> deletedByName) 
      * @param isWanted the names to look at
      * @param isPending whether a partition has an offset in an open transaction, which any record for it would drop
      */
-    List<GroupRecord> moves(String groupId, OffsetTable stored, Predicate<String> isWanted, Predicate<TopicPartition> isPending) {
+    List<GroupRecord> moves(String groupId, OffsetTable stored, Predicate<String> isWanted,
+            Predicate<TopicPartition> isPending) {
         List<OffsetMove> moves = new ArrayList<>();
         OffsetTable staying = stored;
         for (Map.Entry<TopicPartition, CommittedOffset> each : stored.ofTopics(isWanted)) {
             OffsetMove move = moveOf(each.getKey(), each.getValue());
-            if (move != null && (move.to() == null || !isPending.test(move.to()) || !replaces(move, stored.get(move.to())))) {
+            if (move != null && (move.to() == null || !isPending.test(move.to())
+                    || !replaces(move, stored.get(move.to())))) {
                 moves.add(move);
                 staying = staying.minus(move.from());
             }
@@ -125,11 +130,13 @@ public record OffsetPlaces(ClusterImage image, Map<String, Uuid> deletedByName) 
         if (present == null || !present.topicId().equals(move.offset().topicId()))
             return true;
         return !isHidden(move.from().topic()) && !present.equals(move.offset())
-                && (isHidden(Objects.requireNonNull(move.to()).topic()) || present.commitTimestampMs() <= move.offset().commitTimestampMs());
+                && (isHidden(Objects.requireNonNull(move.to()).topic())
+                        || present.commitTimestampMs() <= move.offset().commitTimestampMs());
     }
 
     private @Nullable OffsetMove moveOf(TopicPartition from, CommittedOffset offset) {
-        Uuid id = offset.topicId().equals(Uuid.ZERO_UUID) ? deletedByName.get(from.topic()) : offset.topicId();
+        Uuid id = offset.topicId().equals(Uuid.ZERO_UUID) ? deletedByName.get(from.topic())
+                : offset.topicId();
         if (id == null || (image.deletions().history(id) == null && !isHidden(from.topic())))
             return null;
         if (image.deletions().isPurged(id))
@@ -137,8 +144,10 @@ public record OffsetPlaces(ClusterImage image, Map<String, Uuid> deletedByName) 
         TopicImage undeleted = image.topics().topic(id);
         String name = undeleted == null ? HIDDEN + id : undeleted.name();
         // The format with an expiration time has no room for the topic id.
-        return name.equals(from.topic()) ? null : new OffsetMove(from, new TopicPartition(name, from.partition()),
-                new CommittedOffset(offset.offset(), offset.leaderEpoch(), offset.metadata(), offset.commitTimestampMs(),
-                        CommittedOffset.NO_TIMESTAMP, id, offset.lastCopiedOffset()));
+        return name.equals(from.topic()) ? null
+                : new OffsetMove(from, new TopicPartition(name, from.partition()),
+                        new CommittedOffset(offset.offset(), offset.leaderEpoch(), offset.metadata(),
+                                offset.commitTimestampMs(),
+                                CommittedOffset.NO_TIMESTAMP, id, offset.lastCopiedOffset()));
     }
 }

@@ -23,20 +23,22 @@ public final class Offsets {
     private final GroupMembers members;
     private final OffsetCommits commits;
     private final OffsetDeletions deletions;
- private final Supplier<ClusterImage> images;
- private final KeptOffsetMoves moves;
+    private final Supplier<ClusterImage> images;
+    private final KeptOffsetMoves moves;
     private final RecordExpiry<GroupsState, GroupRecord> expiry;
 
     /** @param isMirrored whether the topic with this id is a read-only copy */
     public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets,
             Predicate<Uuid> isMirrored, Supplier<ClusterImage> images) {
- this.images = images;
- this.moves = new KeptOffsetMoves(images);
+        this.images = images;
+        this.moves = new KeptOffsetMoves(images);
         this.members = members;
-        this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets, isMirrored, images);
+        this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets, isMirrored,
+                images);
         this.deletions = new OffsetDeletions(members);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
-                new OffsetRetention(settings.offsetsRetentionMs(), members, isMirrored.or(id -> images.get().deletions().isKept(id))));
+                new OffsetRetention(settings.offsetsRetentionMs(), members,
+                        isMirrored.or(id -> images.get().deletions().isKept(id))));
     }
 
     public OffsetCommits commits() {
@@ -48,12 +50,12 @@ public final class Offsets {
     }
 
     public KeptOffsetMoves moves() {
- return moves;
-}
+        return moves;
+    }
 
-public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
+    public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
         expiry.begin(step);
- moves.begin(step);
+        moves.begin(step);
     }
 
     /** Handles a timer of this class; returns false for any other timer. */
@@ -75,7 +77,8 @@ public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
                         : members.mayFetch(request.groupId(),
                                 new GroupMembers.Committer(request.memberId(), null, request.memberEpoch()),
                                 step);
-        return error == Errors.NONE ? OffsetFetches.fetch(request, isStable, new OffsetPlaces(images.get()), step)
+        return error == Errors.NONE
+                ? OffsetFetches.fetch(request, isStable, new OffsetPlaces(images.get()), step)
                 : new OffsetFetchResponseData.OffsetFetchResponseGroup().setGroupId(request.groupId())
                         .setErrorCode(error.code());
     }

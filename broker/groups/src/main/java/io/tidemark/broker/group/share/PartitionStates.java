@@ -158,7 +158,7 @@ final class PartitionStates {
             return;
         StoredStates states = group.states();
         ClusterImage image = metadata.get();
- Set<Uuid> obsolete = new HashSet<>(states.all().topicIds());
+        Set<Uuid> obsolete = new HashSet<>(states.all().topicIds());
         obsolete.removeIf(each -> image.topics().topic(each) != null || image.deletions().isKept(each));
         obsolete.addAll(states.deleting());
         if (obsolete.isEmpty())

@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.offset;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 class KeptOffsetMovesTest {
     private static final Uuid FIRST = new Uuid(1, 1);
     private static final Uuid SECOND = new Uuid(1, 2);
@@ -49,12 +51,15 @@ class KeptOffsetMovesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
     void eachTopicHasItsOwnOffsetHoweverLateTheyAreMoved(int passes) {
-        List<Runnable> steps = List.of(() -> replay(Events.topicKept(FIRST, 1), Events.topic(SECOND, "orders")), () -> {
-            assertThat(fixture.fetch(new OffsetFetchRequestGroup().setGroupId("g").setTopics(null)).topics()).isEmpty();
-            assertThat(fixture.offset("g", "~" + FIRST, 0)).isEqualTo(-1);
-            fixture.commit(commitOf(SECOND, 5));
-            replay(Events.topicKept(SECOND, 2));
-        }, () -> replay(Events.topicUndeleted(FIRST, "orders", 3), Events.topicUndeleted(SECOND, "interim", 3)));
+        List<Runnable> steps = List
+                .of(() -> replay(Events.topicKept(FIRST, 1), Events.topic(SECOND, "orders")), () -> {
+                    assertThat(fixture.fetch(new OffsetFetchRequestGroup().setGroupId("g").setTopics(null))
+                            .topics()).isEmpty();
+                    assertThat(fixture.offset("g", "~" + FIRST, 0)).isEqualTo(-1);
+                    fixture.commit(commitOf(SECOND, 5));
+                    replay(Events.topicKept(SECOND, 2));
+                }, () -> replay(Events.topicUndeleted(FIRST, "orders", 3),
+                        Events.topicUndeleted(SECOND, "interim", 3)));
         for (int i = 0; i < steps.size(); i++) {
             steps.get(i).run();
             if (((passes >> i) & 1) == 1)

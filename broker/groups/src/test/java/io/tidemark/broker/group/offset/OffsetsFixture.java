@@ -38,7 +38,7 @@ final class OffsetsFixture {
     final FakeMembers members = new FakeMembers();
     final Set<Uuid> mirrored = new HashSet<>();
     final Offsets offsets;
- ClusterImage image = ClusterImage.EMPTY;
+    ClusterImage image = ClusterImage.EMPTY;
     SteppedMachine<GroupsState, GroupRecord> runtime;
 
     OffsetsFixture() {

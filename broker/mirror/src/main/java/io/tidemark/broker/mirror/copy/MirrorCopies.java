@@ -41,13 +41,14 @@ public final class MirrorCopies {
         }
         if (delta.mirrorsChanged()
                 || (!traffic.isEmpty() && delta.topics().keySet().stream().anyMatch(mirrors::isReadOnly))
- || (!traffic.isEmpty() && changesProtection(delta)))
+                || (!traffic.isEmpty() && changesProtection(delta)))
             shards.forEach(each -> each.onImage(delta.after()));
     }
 
     private static boolean changesProtection(ClusterDelta delta) {
         return delta.configs().stream().anyMatch(each -> each.type() == ConfigResourceType.TOPIC
-                && delta.before().configs().isProtected(each.name()) != delta.after().configs().isProtected(each.name()));
+                && delta.before().configs().isProtected(each.name()) != delta.after().configs()
+                        .isProtected(each.name()));
     }
 
     /**

@@ -90,7 +90,9 @@ final class ShardCopies {
                 if (partition.leader() == brokerId && host.of(id.topicPartition()).equals(context.replicas()))
                     assigned.add(new CopyAssignment(id, partition.leaderEpoch(),
                             UuidValues.toUuid(state.getSourceTopicId()),
-                            matches(followsDeletes, topic.name()) && !image.configs().isProtected(topic.name()), state.getTombstoneHorizonMs() > 0,
+                            matches(followsDeletes, topic.name())
+                                    && !image.configs().isProtected(topic.name()),
+                            state.getTombstoneHorizonMs() > 0,
                             mayMark));
             }
         }

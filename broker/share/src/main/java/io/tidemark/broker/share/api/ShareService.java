@@ -61,10 +61,10 @@ public final class ShareService implements BrokerService {
     }
 
     public ShareCoordinators coordinators() {
- return coordinators;
-}
+        return coordinators;
+    }
 
-/** Returns the access to the states of all share partitions in the cluster. */
+    /** Returns the access to the states of all share partitions in the cluster. */
     public ShareStateStore states() {
         return states;
     }

@@ -75,7 +75,8 @@ public final class ShareCoordinators {
         @Override
         public boolean isNeeded(SharePartitionId partition) {
             ClusterImage image = images.get();
-            return image.deletions().isKept(partition.topicId()) || image.topics().partition(partition.topicId(), partition.partition()) != null;
+            return image.deletions().isKept(partition.topicId())
+                    || image.topics().partition(partition.topicId(), partition.partition()) != null;
         }
 
         @Override
@@ -87,7 +88,8 @@ public final class ShareCoordinators {
     /** Passes on a lazy stream of the topics that have states here, for a thread that may take long. */
     public void storedTopics(Consumer<Stream<Uuid>> done) {
         runtime.committedStates((states, _) -> done.accept(states.stream()
-                .flatMap(each -> each.state().bySnapshot().values().stream()).map(SharePartitionId::topicId)));
+                .flatMap(each -> each.state().bySnapshot().values().stream())
+                .map(SharePartitionId::topicId)));
     }
 
     /** Whether a group may have this id: it is not empty, and short enough for the log. */

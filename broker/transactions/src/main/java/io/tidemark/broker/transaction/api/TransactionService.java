@@ -47,14 +47,14 @@ public final class TransactionService implements BrokerService {
         transactions = new TransactionCoordinators(config, context.replicas(), images, context.clock(),
                 context.io(),
                 new MarkerSender(images, context.peers().get()), producerIds::next, context.budgets(),
- new DeletedTopicMarkers(images, context.forwarding()::changeDeletedTopic));
+                new DeletedTopicMarkers(images, context.forwarding()::changeDeletedTopic));
     }
 
     /** A mirror's producers bring the ids of earlier eras with them. */
     @Override
     public void onDelta(ClusterDelta delta) {
         verifier.interrupted().onDelta(delta);
-if (delta.mirrorsChanged())
+        if (delta.mirrorsChanged())
             producerIds.skipBelow(
                     Era.firstProducerId(Era.ofProducerId(delta.after().producerIds().nextProducerId())));
     }

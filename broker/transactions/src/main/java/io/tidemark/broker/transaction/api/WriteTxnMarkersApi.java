@@ -86,8 +86,9 @@ public final class WriteTxnMarkersApi
                     for (int i = 0; i < errors.size(); i++)
                         appends.get(i).result().setErrorCode(ofPartition(errors.get(i)).code());
                     for (WritableTxnMarkerResult each : response.markers())
- each.topics().forEach(topic -> topic.unknownTaggedFields().addAll(markers.resultFields(topic.name())));
-responder.respond(response);
+                        each.topics().forEach(topic -> topic.unknownTaggedFields()
+                                .addAll(markers.resultFields(topic.name())));
+                    responder.respond(response);
                 });
     }
 

@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Stores in the metadata how the transactions end that were open when one of their topics was deleted. The deleted
  * topic takes no marker, and by the time of an undelete the coordinator has long forgotten the transaction. Thread-safe.
  */
 public final class DeletedTopicMarkers {
-    
 
     /** A transaction that began later than this after a deletion was not open at it, although the two clocks differ. */
     static final long MAX_CLOCK_SKEW_MS = 300_000;
@@ -45,9 +45,11 @@ public final class DeletedTopicMarkers {
         transaction.partitions().stream().map(TopicPartition::topic).distinct().forEach(name -> {
             for (Uuid id : deletions.formerlyNamed(name)) {
                 MarkerKept marker = MarkerKept.newBuilder().setTopicId(UuidValues.of(id)).setName(name)
-                        .setProducerId(end.producerId()).setProducerEpoch(end.producerEpoch()).setCommit(end.isCommit()).build();
-                if (deletions.of(id).stream().anyMatch(each -> transaction.startMs() <= each.getAtMs() + MAX_CLOCK_SKEW_MS
-                        && DeletionsImage.lacks(each, marker)))
+                        .setProducerId(end.producerId()).setProducerEpoch(end.producerEpoch())
+                        .setCommit(end.isCommit()).build();
+                if (deletions.of(id).stream()
+                        .anyMatch(each -> transaction.startMs() <= each.getAtMs() + MAX_CLOCK_SKEW_MS
+                                && DeletionsImage.lacks(each, marker)))
                     missing.add(marker);
             }
         });
@@ -56,12 +58,14 @@ public final class DeletedTopicMarkers {
 
     private static boolean isEndedBy(StoredTransaction transaction, TransactionEnd end) {
         return transaction.state().isPrepared() && transaction.state().isCommit() == end.isCommit()
-                && transaction.producer().id() == end.producerId() && transaction.producer().epoch() == end.producerEpoch();
+                && transaction.producer().id() == end.producerId()
+                && transaction.producer().epoch() == end.producerEpoch();
     }
 
     /** Sends markers to the controller; {@code then} runs on any thread, also after a failure. */
     void store(List<MarkerKept> markers, Runnable then) {
         Countdown left = new Countdown(markers.size(), then);
-        markers.forEach(each -> controller.accept(DeletedTopicsRequest.newBuilder().setMarker(each).build(), _ -> left.countDown()));
+        markers.forEach(each -> controller.accept(DeletedTopicsRequest.newBuilder().setMarker(each).build(),
+                _ -> left.countDown()));
     }
 }

@@ -57,7 +57,7 @@ public final class TransactionCoordinators {
     private final CoordinatorRuntime<TransactionStateMachine, TransactionsState, TransactionRecord> runtime;
     private final Executor io;
     private final MarkerWriter markerWriter;
- private final DeletedTopicMarkers deletedTopics;
+    private final DeletedTopicMarkers deletedTopics;
     private final Consumer<LongConsumer> producerIds;
 
     /**
@@ -71,7 +71,7 @@ public final class TransactionCoordinators {
     public TransactionCoordinators(NodeConfig config, ReplicaHost replicas, MetadataCache images, Clock clock,
             Executor io, MarkerWriter markerWriter, Consumer<LongConsumer> producerIds,
             MemoryBudgets budgets, DeletedTopicMarkers deletedTopics) {
- this.deletedTopics = deletedTopics;
+        this.deletedTopics = deletedTopics;
         this.io = io;
         this.markerWriter = markerWriter;
         this.producerIds = producerIds;
@@ -87,14 +87,16 @@ public final class TransactionCoordinators {
     }
 
     private void sendMarkers(String transactionalId, TransactionEnd end, Set<TopicPartition> partitions) {
-        markerWriter.write(end, partitions, outcome -> runtime.submitInternal(transactionalId, (machine, step) -> {
-            List<MarkerKept> missing = deletedTopics.missing(end, step.newest().of(transactionalId));
-            if (missing.isEmpty())
-                machine.completion().onMarkersWritten(transactionalId, end, outcome, step);
-            else // The markers are then sent again, since a topic may have been undeleted meanwhile.
-                deletedTopics.store(missing, () -> runtime.submitInternal(transactionalId,
-                        (same, later) -> same.completion().onMarkersWritten(transactionalId, end, Map.of(), later)));
-        }));
+        markerWriter.write(end, partitions,
+                outcome -> runtime.submitInternal(transactionalId, (machine, step) -> {
+                    List<MarkerKept> missing = deletedTopics.missing(end, step.newest().of(transactionalId));
+                    if (missing.isEmpty())
+                        machine.completion().onMarkersWritten(transactionalId, end, outcome, step);
+                    else // The markers are then sent again, since a topic may have been undeleted meanwhile.
+                        deletedTopics.store(missing, () -> runtime.submitInternal(transactionalId,
+                                (same, later) -> same.completion().onMarkersWritten(transactionalId, end,
+                                        Map.of(), later)));
+                }));
     }
 
     private void requestProducerId(String transactionalId) {

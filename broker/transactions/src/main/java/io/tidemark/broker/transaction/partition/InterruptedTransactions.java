@@ -22,6 +22,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Ends the transactions that were open when a topic was deleted, with the markers that the metadata has kept. Each
  * leader of the undeleted topic does so before it takes any other transactional batch or marker, which would count as
@@ -62,12 +63,15 @@ public final class InterruptedTransactions {
 
     private @Nullable TopicHistory withMarkers(Uuid topicId) {
         TopicHistory history = images.get().deletions().histories().get(topicId);
-        return history != null && history.getDeletionsList().stream().anyMatch(each -> each.getMarkersCount() > 0) ? history : null;
+        return history != null
+                && history.getDeletionsList().stream().anyMatch(each -> each.getMarkersCount() > 0) ? history
+                        : null;
     }
 
     private boolean isLedHere(TopicIdPartition id) {
         TopicImage topic = images.get().topics().topic(id.topic());
-        return topic != null && topic.id().equals(id.topicId()) && topic.partitions().get(id.partition()).leader() == images.brokerId();
+        return topic != null && topic.id().equals(id.topicId())
+                && topic.partitions().get(id.partition()).leader() == images.brokerId();
     }
 
     private void endSoon(TopicIdPartition id) {
@@ -84,18 +88,23 @@ public final class InterruptedTransactions {
     /** Appends the markers that a partition lacks, on its shard; returns false if it cannot take them now. */
     boolean end(ShardReplicas on, TopicPartition name) {
         ClusterImage image = images.get();
-        TopicImage topic = image.deletions().histories().isEmpty() ? null : image.topics().topic(name.topic());
-        TopicHistory history = topic == null || image.mirrors().isReadOnly(topic.id()) ? null : withMarkers(topic.id());
+        TopicImage topic = image.deletions().histories().isEmpty() ? null
+                : image.topics().topic(name.topic());
+        TopicHistory history = topic == null || image.mirrors().isReadOnly(topic.id()) ? null
+                : withMarkers(topic.id());
         if (topic == null || history == null)
             return true;
-        if (!(on.find(new TopicIdPartition(topic.id(), name)) instanceof ShardReplicas.PartitionLookup.Hosted(Partition here))
+        if (!(on.find(new TopicIdPartition(topic.id(),
+                name)) instanceof ShardReplicas.PartitionLookup.Hosted(Partition here))
                 || !here.isLeader() || here.isLogHeld() || here.isMoveCompleting())
             return false;
-        AppliedMarkers now = new AppliedMarkers(Objects.requireNonNull(here.registration()).leaderEpoch(), history);
+        AppliedMarkers now = new AppliedMarkers(Objects.requireNonNull(here.registration()).leaderEpoch(),
+                history);
         if (now.equals(applied.get(here.id())))
             return true;
         for (TransactionEnd each : due(here.log(), history))
-            here.append(new ProduceRequest(each.marker(clock.wallMs()), each.origin(), 1, MarkerAppends.TIMEOUT_MS,
+            here.append(new ProduceRequest(each.marker(clock.wallMs()), each.origin(), 1,
+                    MarkerAppends.TIMEOUT_MS,
                     ProduceRequest.ANY_EPOCH, _ -> {}));
         if (!due(here.log(), history).isEmpty())
             return false;
@@ -110,11 +119,14 @@ public final class InterruptedTransactions {
             if (!producer.hasOpenTransaction())
                 return;
             int beganIn = log.epochAt(Math.max(producer.transactionFirstOffset(), log.logStartOffset()));
-            history.getDeletionsList().stream().filter(each -> beganIn >= 0 && beganIn <= each.getLeaderEpoch())
+            history.getDeletionsList().stream()
+                    .filter(each -> beganIn >= 0 && beganIn <= each.getLeaderEpoch())
                     .flatMap(each -> each.getMarkersList().stream())
-                    .filter(each -> each.getProducerId() == producer.producerId() && each.getProducerEpoch() >= producer.producerEpoch())
+                    .filter(each -> each.getProducerId() == producer.producerId()
+                            && each.getProducerEpoch() >= producer.producerEpoch())
                     .findFirst()
-                    .ifPresent(marker -> due.add(new TransactionEnd(marker.getProducerId(), (short) marker.getProducerEpoch(),
+                    .ifPresent(marker -> due.add(new TransactionEnd(marker.getProducerId(),
+                            (short) marker.getProducerEpoch(),
                             marker.getCommit(), Math.max(0, producer.coordinatorEpoch()), (short) 0)));
         });
         return due;

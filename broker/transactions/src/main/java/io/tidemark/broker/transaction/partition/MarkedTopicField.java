@@ -7,6 +7,7 @@ import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
+
 /**
  * A tagged field in the result of a topic's markers: the id of the topic that has this name on the leader. Markers go by
  * name, so a coordinator that has not seen a deletion yet would take the successor's response for the deleted topic's.
@@ -32,6 +33,7 @@ final class MarkedTopicField {
 
     private static RawTaggedField field(ClusterImage image, String name) {
         TopicImage topic = image.topics().topic(name);
-        return new RawTaggedField(TAG, UuidValues.of(topic == null ? Uuid.ZERO_UUID : topic.id()).toByteArray());
+        return new RawTaggedField(TAG,
+                UuidValues.of(topic == null ? Uuid.ZERO_UUID : topic.id()).toByteArray());
     }
 }

@@ -100,13 +100,14 @@ public final class MarkerSender implements MarkerWriter {
     }
 
     /** Reads the results of the partitions that were sent. */
-    private static void read(@Nullable ApiMessage message, ClusterImage image, Map<TopicPartition, Errors> results) {
+    private static void read(@Nullable ApiMessage message, ClusterImage image,
+            Map<TopicPartition, Errors> results) {
         if (!(message instanceof WriteTxnMarkersResponseData response))
             return;
         response.markers().forEach(marker -> marker.topics().forEach(topic -> topic.partitions()
                 .forEach(each -> results.replace(new TopicPartition(topic.name(), each.partitionIndex()),
                         MarkedTopicField.contradicts(topic, image) ? Errors.NOT_LEADER_OR_FOLLOWER
- : translate(Errors.forCode(each.errorCode()))))));
+                                : translate(Errors.forCode(each.errorCode()))))));
     }
 
     private static Errors translate(Errors error) {

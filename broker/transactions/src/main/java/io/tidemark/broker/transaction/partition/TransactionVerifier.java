@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class TransactionVerifier implements TransactionVerification {
     private final ReplicaHost replicas;
     private final MetadataCache images;
- private final InterruptedTransactions interrupted;
+    private final InterruptedTransactions interrupted;
     private final List<ShardTransactionVerifier> shards = new ArrayList<>();
 
     /** @param peers sends to coordinators; its requests must wait for nothing but the coordinators' commits */
@@ -32,7 +32,7 @@ public final class TransactionVerifier implements TransactionVerification {
             Clock clock) {
         this.replicas = replicas;
         this.images = images;
- this.interrupted = new InterruptedTransactions(images, replicas, clock);
+        this.interrupted = new InterruptedTransactions(images, replicas, clock);
         ShardTransactionVerifier.RetryBackoff retryBackoff = new ShardTransactionVerifier.RetryBackoff(
                 config.get(TransactionKeys.ADD_PARTITIONS_TO_TXN_RETRY_BACKOFF_MS),
                 config.get(TransactionKeys.ADD_PARTITIONS_TO_TXN_RETRY_BACKOFF_MAX_MS));
@@ -43,15 +43,16 @@ public final class TransactionVerifier implements TransactionVerification {
 
     private ShardReplicas.PartitionLookup find(ShardReplicas on, TopicPartition partition) {
         TopicImage topic = images.get().topics().topic(partition.topic());
-        return topic == null || !interrupted.end(on, partition) ? new ShardReplicas.PartitionLookup.Unavailable(Errors.NOT_LEADER_OR_FOLLOWER)
+        return topic == null || !interrupted.end(on, partition)
+                ? new ShardReplicas.PartitionLookup.Unavailable(Errors.NOT_LEADER_OR_FOLLOWER)
                 : on.find(new TopicIdPartition(topic.id(), partition));
     }
 
     public InterruptedTransactions interrupted() {
- return interrupted;
-}
+        return interrupted;
+    }
 
-private int coordinatorOf(String transactionalId) {
+    private int coordinatorOf(String transactionalId) {
         TopicImage topic = images.get().topics().topic(Topic.TRANSACTION_STATE_TOPIC_NAME);
         return topic == null ? PartitionImage.NO_LEADER
                 : topic.partitions()

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.cluster;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.status.DeletedTopicDescription;
 import java.util.List;
+
 /**
  * A deleted topic that can be undeleted.
  *
@@ -14,7 +15,9 @@ public record DeletedTopicSummary(String topic, String id, int partitions, long 
         List<Integer> brokers, boolean nameTaken) {
     static DeletedTopicSummary of(DeletedTopicDescription topic, long retentionMs) {
         long atMs = topic.getDeletedAtMs();
-        return new DeletedTopicSummary(topic.getTopic(), UuidValues.toUuid(topic.getTopicId()).toString(), topic.getPartitions(),
-                atMs, atMs + Math.min(retentionMs, Long.MAX_VALUE - atMs), List.copyOf(topic.getBrokersList()), topic.getNameTaken());
+        return new DeletedTopicSummary(topic.getTopic(), UuidValues.toUuid(topic.getTopicId()).toString(),
+                topic.getPartitions(),
+                atMs, atMs + Math.min(retentionMs, Long.MAX_VALUE - atMs),
+                List.copyOf(topic.getBrokersList()), topic.getNameTaken());
     }
 }

@@ -14,6 +14,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
+
 /** Lists, undeletes and purges deleted topics, through the first broker that responds. Owned by one thread. */
 public final class DeletedTopicsClient {
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
@@ -33,14 +34,17 @@ public final class DeletedTopicsClient {
     public static DeletedTopicsClient open(ClusterClient cluster) throws CommandException {
         String problem = "none is running";
         for (Node each : cluster.brokers()) {
-            NodeStatusResult result = ask(cluster, each, DeletedTopicsRequest.newBuilder().setList(true), LIST_TIMEOUT);
+            NodeStatusResult result = ask(cluster, each, DeletedTopicsRequest.newBuilder().setList(true),
+                    LIST_TIMEOUT);
             DeletedTopicsResponse listed = result instanceof NodeStatusResult.Answered answered
                     ? answered.status().getDeletedTopics() : DeletedTopicsResponse.getDefaultInstance();
-            problem = result instanceof NodeStatusResult.NotAnswered silent ? silent.detail() : listed.getError();
+            problem = result instanceof NodeStatusResult.NotAnswered silent ? silent.detail()
+                    : listed.getError();
             if (problem.isEmpty())
                 return new DeletedTopicsClient(cluster, each, listed);
         }
-        throw new CommandException("No broker has listed the deleted topics: " + ConsoleText.sanitize(problem));
+        throw new CommandException(
+                "No broker has listed the deleted topics: " + ConsoleText.sanitize(problem));
     }
 
     /** Purges a command's own topic after its deletion. If that fails, the cluster purges it in time. */
@@ -54,10 +58,13 @@ public final class DeletedTopicsClient {
         }
     }
 
-    private static NodeStatusResult ask(ClusterClient cluster, Node broker, DeletedTopicsRequest.Builder request,
+    private static NodeStatusResult ask(ClusterClient cluster, Node broker,
+            DeletedTopicsRequest.Builder request,
             Duration timeout) throws CommandException {
         return Objects.requireNonNull(cluster.nodeStatusClient()
-                .ask(List.of(broker), NodeStatusRequest.newBuilder().setDeletedTopics(request).build(), timeout).get(broker));
+                .ask(List.of(broker), NodeStatusRequest.newBuilder().setDeletedTopics(request).build(),
+                        timeout)
+                .get(broker));
     }
 
     /** How long a topic of this name is kept after its deletion; 0 if it is not. */
@@ -67,7 +74,8 @@ public final class DeletedTopicsClient {
 
     /** The topics that the user may describe, the oldest deletion first. */
     public List<DeletedTopicSummary> all() {
-        return listed.getTopicsList().stream().map(each -> DeletedTopicSummary.of(each, listed.getRetentionMs())).toList();
+        return listed.getTopicsList().stream()
+                .map(each -> DeletedTopicSummary.of(each, listed.getRetentionMs())).toList();
     }
 
     public List<DeletedTopicSummary> named(String name) {
@@ -76,20 +84,25 @@ public final class DeletedTopicsClient {
 
     /** Returns the one deleted topic with this name, and with this id if there is one. */
     public DeletedTopicSummary find(String name, @Nullable String id) throws CommandException {
-        List<DeletedTopicSummary> found = named(name).stream().filter(each -> id == null || each.id().equals(id)).toList();
+        List<DeletedTopicSummary> found = named(name).stream()
+                .filter(each -> id == null || each.id().equals(id)).toList();
         if (found.size() == 1)
             return found.getFirst();
         if (!found.isEmpty())
             throw new CommandException(found.size() + " deleted topics have the name '" + name
                     + "': choose one with --id; 'tidemark topics list --deleted' shows them");
-        throw new CommandException("There is no deleted topic '" + name + "'" + (id == null ? "" : " with id " + id)
-                + (listed.getRetentionMs() > 0 ? "; 'tidemark topics list --deleted' shows those that are kept"
+        throw new CommandException("There is no deleted topic '" + name + "'"
+                + (id == null ? "" : " with id " + id)
+                + (listed.getRetentionMs() > 0
+                        ? "; 'tidemark topics list --deleted' shows those that are kept"
                         : ": a cluster keeps them from level 4 of metadata.version on, for deleted.topic.retention.ms"));
     }
 
     /** Undeletes a topic under a name, and returns how many of its partitions have no leader yet. */
-    public int undelete(String name, String id, String newName, boolean validateOnly) throws CommandException {
-        return change(about(name, id).setUndeleteAs(newName).setValidateOnly(validateOnly)).getLeaderlessPartitions();
+    public int undelete(String name, String id, String newName, boolean validateOnly)
+            throws CommandException {
+        return change(about(name, id).setUndeleteAs(newName).setValidateOnly(validateOnly))
+                .getLeaderlessPartitions();
     }
 
     public void purge(String name, String id) throws CommandException {
@@ -104,24 +117,28 @@ public final class DeletedTopicsClient {
             if (retentionMs(topic.name()) > 0 || all().stream().anyMatch(each -> each.id().equals(id)))
                 purge(topic.name(), id);
         } catch (CommandException e) {
-            throw new CommandException("Deleted '" + topic.name() + "', but failed to purge it; check 'tidemark topics list"
-                    + " --deleted'. " + e.getMessage(), e);
+            throw new CommandException(
+                    "Deleted '" + topic.name() + "', but failed to purge it; check 'tidemark topics list"
+                            + " --deleted'. " + e.getMessage(),
+                    e);
         }
     }
 
     private static DeletedTopicsRequest.Builder about(String name, String id) throws CommandException {
- try {
-        return DeletedTopicsRequest.newBuilder().setTopic(name).setTopicId(UuidValues.of(Uuid.fromString(id)));
- } catch (IllegalArgumentException e) {
- throw new CommandException("'" + id + "' is not the id of a topic", e);
- }
+        try {
+            return DeletedTopicsRequest.newBuilder().setTopic(name)
+                    .setTopicId(UuidValues.of(Uuid.fromString(id)));
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("'" + id + "' is not the id of a topic", e);
+        }
     }
 
     private DeletedTopicsResponse change(DeletedTopicsRequest.Builder request) throws CommandException {
         if (!(ask(cluster, broker, request, CHANGE_TIMEOUT) instanceof NodeStatusResult.Answered answered)
                 || !answered.status().hasDeletedTopics())
-            throw new CommandException("Broker " + broker.id() + " did not respond, so it is unknown whether the change was"
-                    + " made: check 'tidemark topics list --deleted'");
+            throw new CommandException(
+                    "Broker " + broker.id() + " did not respond, so it is unknown whether the change was"
+                            + " made: check 'tidemark topics list --deleted'");
         DeletedTopicsResponse response = answered.status().getDeletedTopics();
         if (!response.getError().isEmpty())
             throw new CommandException(ConsoleText.sanitize(response.getError()));

@@ -27,8 +27,9 @@ public final class RecordDeleter {
                     "'" + topic + "' is an internal topic, whose records the cluster deletes itself");
         Map<String, String> settings = settings(clusterClient, topic);
         if (Boolean.parseBoolean(settings.get("deletion.protection.enable")))
-            throw new CommandException("'" + topic + "' is protected against deletion; 'tidemark topics alter " + topic
-                    + " --config deletion.protection.enable=false' allows it");
+            throw new CommandException(
+                    "'" + topic + "' is protected against deletion; 'tidemark topics alter " + topic
+                            + " --config deletion.protection.enable=false' allows it");
         String policy = settings.get(TopicConfig.CLEANUP_POLICY_CONFIG);
         if (policy == null || policy.contains(TopicConfig.CLEANUP_POLICY_DELETE))
             return;
@@ -65,7 +66,8 @@ public final class RecordDeleter {
                 done++;
             } catch (CommandException e) {
                 String reason = e.getCause() instanceof PolicyViolationException
-                        ? "the topic's cleanup.policy does not include 'delete', or it has deletion.protection.enable" : e.getMessage();
+                        ? "the topic's cleanup.policy does not include 'delete', or it has deletion.protection.enable"
+                        : e.getMessage();
                 failure = new CommandException("Partition " + each.getKey().partition() + ": " + reason, e);
             }
         }

@@ -183,7 +183,7 @@ public final class ReplicationKeys {
      */
     public static boolean isClusterWide(String name) {
         return isForElections(name) || BalanceKeys.has(name) || name.equals(DELETED_TOPIC_RETENTION_MS.name())
- || name.equals(DELETED_TOPIC_MAX_COUNT.name());
+                || name.equals(DELETED_TOPIC_MAX_COUNT.name());
     }
 
     /** Whether the controllers use a broker's key when they elect leaders. */

@@ -121,7 +121,8 @@ public final class ClusterDelta {
             if (was != null && !was.name().equals(each.name()))
                 deletions.add(MetadataRecord.newBuilder()
                         .setTopicKept(TopicKept.newBuilder().setTopicId(UuidValues.of(each.id()))
-                                .setAtMs(after.deletions().of(each.id()).stream().mapToLong(PastDeletion::getAtMs).max().orElse(0)))
+                                .setAtMs(after.deletions().of(each.id()).stream()
+                                        .mapToLong(PastDeletion::getAtMs).max().orElse(0)))
                         .build());
         }
         if (deletions.isEmpty())
@@ -134,7 +135,7 @@ public final class ClusterDelta {
     public boolean isEmpty() {
         return topics.isEmpty() && changed.isEmpty() && before.formed().equals(after.formed())
                 && before.deletions().equals(after.deletions())
-&& before.unknownRecords().equals(after.unknownRecords());
+                && before.unknownRecords().equals(after.unknownRecords());
     }
 
     @Override

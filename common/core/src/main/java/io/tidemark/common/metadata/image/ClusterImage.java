@@ -33,7 +33,8 @@ public record ClusterImage(long endOffset, ClusterFormed formed, BrokersImage br
     /** The image before the first record. */
     public static final ClusterImage EMPTY = new ClusterImage(0, ClusterFormed.getDefaultInstance(),
             BrokersImage.EMPTY, TopicsImage.EMPTY, ConfigsImage.EMPTY, QuotasImage.EMPTY, AccessImage.EMPTY,
-            FeaturesImage.EMPTY, ProducerIdsImage.EMPTY, QuorumImage.EMPTY, MirrorsImage.EMPTY, DeletionsImage.EMPTY,
+            FeaturesImage.EMPTY, ProducerIdsImage.EMPTY, QuorumImage.EMPTY, MirrorsImage.EMPTY,
+            DeletionsImage.EMPTY,
             UnknownRecords.NONE);
 
     public ClusterImage {

@@ -16,6 +16,7 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
+
 /**
  * The deleted topics that are kept, and what brokers and coordinators need to catch up with deletions that they missed.
  *
@@ -85,7 +86,8 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         TopicHistory.Builder history = histories.getOrDefault(topic.id(), TopicHistory.getDefaultInstance())
                 .toBuilder().setTopicId(UuidValues.of(topic.id()))
                 .addDeletions(PastDeletion.newBuilder().setName(topic.name()).setAtMs(topic.deletedAtMs())
-                        .setPartitions(topic.topic().partitions().size()).setLeaderEpoch(topic.leaderEpoch()));
+                        .setPartitions(topic.topic().partitions().size())
+                        .setLeaderEpoch(topic.leaderEpoch()));
         if (history.getDeletionsCount() > MAX_DELETIONS_OF_A_TOPIC)
             history.removeDeletions(0);
         return withKept(keptById.plus(topic.id(), topic)).with(history.build());
@@ -101,7 +103,8 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
     private TopicHistory.Builder requireHistory(UuidValue id) {
         TopicHistory history = histories.get(UuidValues.toUuid(id));
         if (history == null)
-            throw new ContradictingRecord("topic " + UuidValues.toUuid(id) + " is neither kept nor undeleted");
+            throw new ContradictingRecord(
+                    "topic " + UuidValues.toUuid(id) + " is neither kept nor undeleted");
         return history.toBuilder();
     }
 
@@ -125,7 +128,8 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
     DeletionsImage deleted(Uuid id) {
         return !histories.containsKey(id) ? this
                 : purge(TopicPurged.newBuilder().setTopicId(UuidValues.of(id))
-                        .setAtMs(of(id).getLast().getUndeletedAtMs()).setReason("it was deleted again").build());
+                        .setAtMs(of(id).getLast().getUndeletedAtMs()).setReason("it was deleted again")
+                        .build());
     }
 
     /** A topic that is restored from remote storage may have the id of a purged one. */
@@ -157,7 +161,8 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
             throw new IllegalArgumentException("the history of topic " + id + " has no deletion");
         DeletionsImage rest = without(id);
         if (history.hasPurge())
-            return new DeletionsImage(keptById, rest.histories, rest.idsByFormerName, purged.plus(id, history));
+            return new DeletionsImage(keptById, rest.histories, rest.idsByFormerName,
+                    purged.plus(id, history));
         TreePMap<String, TreePSet<Uuid>> index = rest.idsByFormerName;
         for (PastDeletion each : history.getDeletionsList())
             index = index.plus(each.getName(), index.getOrDefault(each.getName(), TreePSet.empty()).plus(id));

@@ -143,7 +143,8 @@ public final class ImageReplay {
             case TOPIC_UNDELETED -> undeleted(record.getTopicUndeleted());
             case TOPIC_PURGED -> purged(record.getTopicPurged());
             case TOPIC_HISTORY -> deletions = deletions.with(record.getTopicHistory());
-            case KEPT_REPLICAS_SUSPECTED -> deletions = deletions.suspected(record.getKeptReplicasSuspected());
+            case KEPT_REPLICAS_SUSPECTED ->
+                deletions = deletions.suspected(record.getKeptReplicasSuspected());
             case MARKER_KEPT -> deletions = deletions.marked(record.getMarkerKept());
             case BROKER_REGISTERED -> registered(record.getBrokerRegistered());
             case BROKER_FENCED -> fenced(record.getBrokerFenced());
@@ -240,7 +241,8 @@ public final class ImageReplay {
 
     private void kept(TopicKept event) {
         TopicImage topic = topics.deleted(event.getTopicId());
-        deletions = deletions.keep(new KeptTopic(topic, configs.of(ConfigResource.topic(topic.name())), event));
+        deletions = deletions
+                .keep(new KeptTopic(topic, configs.of(ConfigResource.topic(topic.name())), event));
         dropSettings(topic);
     }
 

@@ -33,7 +33,8 @@ public final class ImageWriter implements Iterator<MetadataRecord> {
                 .build();
         addCluster(image);
         // Kept topics come first, since each has its name for a moment.
-        sections.add(image.deletions().keptById().values().stream().flatMap(each -> each.toRecords().stream()).iterator());
+        sections.add(image.deletions().keptById().values().stream().flatMap(each -> each.toRecords().stream())
+                .iterator());
         sections.add(new TopicRecords(image.topics().all()));
         add(image.deletions().histories().values(), each -> record().setTopicHistory(each));
         add(image.deletions().purged().values(), each -> record().setTopicHistory(each));

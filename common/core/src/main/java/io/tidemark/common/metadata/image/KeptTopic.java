@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
+
 /**
  * A deleted topic that can be undeleted, as it was at its deletion.
  *
@@ -57,7 +58,8 @@ public record KeptTopic(TopicImage topic, ConfigImage config, TopicKept event) {
         List<MetadataRecord> records = new ArrayList<>();
         new TopicRecords(List.of(topic)).forEachRemaining(records::add);
         if (!config.isEmpty())
-            records.add(MetadataRecord.newBuilder().setConfigChanged(config.toRecord(ConfigResource.topic(name()))).build());
+            records.add(MetadataRecord.newBuilder()
+                    .setConfigChanged(config.toRecord(ConfigResource.topic(name()))).build());
         records.add(MetadataRecord.newBuilder().setTopicKept(event).build());
         return records;
     }

@@ -3,7 +3,6 @@ package io.tidemark.common.metadata.image;
 import io.tidemark.common.metadata.record.PartitionChanged;
 import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.TopicCreated;
-import io.tidemark.common.metadata.record.TopicDeleted;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
 import java.util.BitSet;
@@ -63,7 +62,8 @@ final class TopicsReplay {
 
     void undeleted(TopicImage kept, String name) {
         if (has(name))
-            throw new ContradictingRecord("topic '" + name + "' was undeleted, but there is one with that name");
+            throw new ContradictingRecord(
+                    "topic '" + name + "' was undeleted, but there is one with that name");
         MutableTopic topic = new MutableTopic(before.topic(kept.id()),
                 new TopicImage(kept.id(), name, kept.partitions(), kept.unknown()));
         topic.changed.set(0, kept.partitions().size());

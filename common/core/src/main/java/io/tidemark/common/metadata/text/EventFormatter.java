@@ -48,8 +48,10 @@ public final class EventFormatter {
                 ofBroker(record, before);
             case TOPIC_CREATED -> created(record.getTopicCreated(), partitionsIn(records, index));
             case TOPIC_DELETED -> deleted(record.getTopicDeleted().getTopicId(), before);
-            case TOPIC_KEPT, TOPIC_UNDELETED, TOPIC_PURGED, TOPIC_HISTORY, KEPT_REPLICAS_SUSPECTED, MARKER_KEPT -> ofKept(record, before);
-case PARTITION_CREATED -> created(record.getPartitionCreated(), before);
+            case TOPIC_KEPT, TOPIC_UNDELETED, TOPIC_PURGED, TOPIC_HISTORY, KEPT_REPLICAS_SUSPECTED,
+                    MARKER_KEPT ->
+                ofKept(record, before);
+            case PARTITION_CREATED -> created(record.getPartitionCreated(), before);
             case PARTITION_CHANGED -> changed(record.getPartitionChanged(), before);
             case CONFIG_CHANGED, CLIENT_QUOTA_CHANGED, SCRAM_CREDENTIAL_CHANGED, SCRAM_CREDENTIAL_REMOVED,
                     ACL_ADDED, ACL_REMOVED, DELEGATION_TOKEN_CHANGED, DELEGATION_TOKEN_REMOVED,
@@ -155,15 +157,19 @@ case PARTITION_CREATED -> created(record.getPartitionCreated(), before);
         return switch (record.getEventCase()) {
             case TOPIC_KEPT -> deleted(record.getTopicKept().getTopicId(), before) + ", and is kept";
             case TOPIC_UNDELETED -> "the topic with id %s was undeleted as %s".formatted(
-                    UuidValues.toUuid(record.getTopicUndeleted().getTopicId()), record.getTopicUndeleted().getName());
+                    UuidValues.toUuid(record.getTopicUndeleted().getTopicId()),
+                    record.getTopicUndeleted().getName());
             case TOPIC_PURGED -> topic(record.getTopicPurged().getTopicId(), before) + " was purged: "
                     + record.getTopicPurged().getReason();
-            case TOPIC_HISTORY -> topic(record.getTopicHistory().getTopicId(), before) + " has been deleted before";
+            case TOPIC_HISTORY ->
+                topic(record.getTopicHistory().getTopicId(), before) + " has been deleted before";
             case MARKER_KEPT -> "producer %d %s a transaction after the deletion of %s".formatted(
-                    record.getMarkerKept().getProducerId(), record.getMarkerKept().getCommit() ? "committed" : "aborted",
+                    record.getMarkerKept().getProducerId(),
+                    record.getMarkerKept().getCommit() ? "committed" : "aborted",
                     record.getMarkerKept().getName());
-            default -> "the replicas of deleted topics on broker " + record.getKeptReplicasSuspected().getBrokerId()
-                    + (record.getKeptReplicasSuspected().getLost() ? " are lost" : " may lack records");
+            default ->
+                "the replicas of deleted topics on broker " + record.getKeptReplicasSuspected().getBrokerId()
+                        + (record.getKeptReplicasSuspected().getLost() ? " are lost" : " may lack records");
         };
     }
 

@@ -1,7 +1,8 @@
 package io.tidemark.common.metadata.image;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.KeptReplicasSuspected;
 import io.tidemark.common.metadata.record.MarkerKept;
@@ -11,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+
 class DeletionsImageTest {
     private static final Uuid FIRST = new Uuid(1, 1);
     private static final Uuid SECOND = new Uuid(1, 2);
-    private static final ClusterImage LIVE = withOrders(ClusterImage.EMPTY.replay(Events.registered(1, 1)).replay(Events.unfenced(1, 1)), FIRST)
+    private static final ClusterImage LIVE = withOrders(
+            ClusterImage.EMPTY.replay(Events.registered(1, 1)).replay(Events.unfenced(1, 1)), FIRST)
             .replay(Events.config(ConfigResourceType.TOPIC, "orders", Map.of("retention.ms", "5")));
     private static final ClusterImage TAKEN = withOrders(LIVE.replay(Events.topicKept(FIRST, 10)), SECOND);
 
@@ -35,10 +38,16 @@ class DeletionsImageTest {
     void everyStateSurvivesASnapshot() throws MalformedSnapshot {
         ClusterImage image = TAKEN;
         for (MetadataRecord each : List.of(
-                Events.record().setKeptReplicasSuspected(KeptReplicasSuspected.newBuilder().setBrokerId(1)).build(),
-                Events.record().setMarkerKept(MarkerKept.newBuilder().setTopicId(UuidValues.of(FIRST)).setName("orders")).build(),
-                Events.topicKept(SECOND, 15), Events.topicUndeleted(FIRST, "old", 20), Events.topicKept(FIRST, 30),
-                Events.topicPurged(SECOND, 40), Events.topicUndeleted(FIRST, "orders", 50), Events.topicDeleted(FIRST))) {
+                Events.record().setKeptReplicasSuspected(KeptReplicasSuspected.newBuilder().setBrokerId(1))
+                        .build(),
+                Events.record()
+                        .setMarkerKept(
+                                MarkerKept.newBuilder().setTopicId(UuidValues.of(FIRST)).setName("orders"))
+                        .build(),
+                Events.topicKept(SECOND, 15), Events.topicUndeleted(FIRST, "old", 20),
+                Events.topicKept(FIRST, 30),
+                Events.topicPurged(SECOND, 40), Events.topicUndeleted(FIRST, "orders", 50),
+                Events.topicDeleted(FIRST))) {
             image = image.replay(each);
             ImageReader reader = new ImageReader();
             for (ImageWriter writer = new ImageWriter(image); writer.hasNext();)
@@ -53,13 +62,15 @@ class DeletionsImageTest {
     void aSnapshotThatRenamesATopicIsAppliedAsADeletionAndACreation() {
         ClusterImage renamed = TAKEN.replay(Events.topicUndeleted(FIRST, "old", 20));
 
-        assertThat(ClusterDelta.between(LIVE, renamed).withoutRenames()).map(each -> "" + each.topics().get(FIRST))
+        assertThat(ClusterDelta.between(LIVE, renamed).withoutRenames())
+                .map(each -> "" + each.topics().get(FIRST))
                 .containsExactly("topic orders deleted", "topic old created, partitions {0}");
     }
 
     @Test
     void noRecordReplacesTheSuccessorOrPurgesALiveTopic() {
-        for (MetadataRecord each : List.of(Events.topicUndeleted(FIRST, "orders", 20), Events.topicPurged(SECOND, 20), Events.topic(FIRST, "other")))
+        for (MetadataRecord each : List.of(Events.topicUndeleted(FIRST, "orders", 20),
+                Events.topicPurged(SECOND, 20), Events.topic(FIRST, "other")))
             assertThatThrownBy(() -> TAKEN.replay(each)).isInstanceOf(ContradictingRecord.class);
     }
 
@@ -67,13 +78,16 @@ class DeletionsImageTest {
     void historiesAreBounded() {
         ClusterImage image = LIVE;
         for (int i = 0; i <= DeletionsImage.MAX_DELETIONS_OF_A_TOPIC; i++)
-            image = image.replay(Events.topicKept(FIRST, i)).replay(Events.topicUndeleted(FIRST, "name" + i, i));
+            image = image.replay(Events.topicKept(FIRST, i))
+                    .replay(Events.topicUndeleted(FIRST, "name" + i, i));
         for (int i = 0; i <= DeletionsImage.MAX_PURGED; i++) {
             Uuid id = new Uuid(2, -i);
-            image = image.replay(Events.topic(id, "scratch")).replay(Events.topicKept(id, i)).replay(Events.topicPurged(id, i));
+            image = image.replay(Events.topic(id, "scratch")).replay(Events.topicKept(id, i))
+                    .replay(Events.topicPurged(id, i));
         }
 
         assertThat(image.deletions().idsByFormerName()).hasSize(DeletionsImage.MAX_DELETIONS_OF_A_TOPIC);
-        assertThat(image.deletions().purged()).hasSize(DeletionsImage.MAX_PURGED).doesNotContainKey(new Uuid(2, 0));
+        assertThat(image.deletions().purged()).hasSize(DeletionsImage.MAX_PURGED)
+                .doesNotContainKey(new Uuid(2, 0));
     }
 }

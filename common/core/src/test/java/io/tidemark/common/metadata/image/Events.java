@@ -134,15 +134,20 @@ public final class Events {
     }
 
     public static MetadataRecord topicKept(Uuid id, long atMs) {
-        return record().setTopicKept(TopicKept.newBuilder().setTopicId(UuidValues.of(id)).setAtMs(atMs)).build();
+        return record().setTopicKept(TopicKept.newBuilder().setTopicId(UuidValues.of(id)).setAtMs(atMs))
+                .build();
     }
 
     public static MetadataRecord topicUndeleted(Uuid id, String name, long atMs) {
-        return record().setTopicUndeleted(TopicUndeleted.newBuilder().setTopicId(UuidValues.of(id)).setName(name).setAtMs(atMs)).build();
+        return record()
+                .setTopicUndeleted(
+                        TopicUndeleted.newBuilder().setTopicId(UuidValues.of(id)).setName(name).setAtMs(atMs))
+                .build();
     }
 
     public static MetadataRecord topicPurged(Uuid id, long atMs) {
-        return record().setTopicPurged(TopicPurged.newBuilder().setTopicId(UuidValues.of(id)).setAtMs(atMs)).build();
+        return record().setTopicPurged(TopicPurged.newBuilder().setTopicId(UuidValues.of(id)).setAtMs(atMs))
+                .build();
     }
 
     /** A partition with all replicas in sync and the first one as the leader. */

@@ -170,7 +170,7 @@ final class ConfigAlteration {
         List<String> before = brokerProblems(broker, image.configs().of(broker).values()).toList();
         return brokerProblems(broker, result).filter(problem -> !before.contains(problem)).findFirst()
                 .map(problem -> new Refusal(Errors.INVALID_REQUEST, problem))
-.or(() -> DeletionProtection.refuseDefaults(image, context.config(), broker, result));
+                .or(() -> DeletionProtection.refuseDefaults(image, context.config(), broker, result));
     }
 
     /** A default of all brokers is also checked together with the values that each broker has of its own. */

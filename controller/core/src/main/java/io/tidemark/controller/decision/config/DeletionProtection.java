@@ -28,15 +28,14 @@ public final class DeletionProtection {
                 ? Optional.of(refusal(topic, "deletion")) : Optional.empty();
     }
 
-    
-
     /** Refuses a protection that older nodes would ignore. */
     static Optional<Refusal> refuseAtLevel(TopicConfig topic, FeaturesImage features) {
         if (!topic.get(TopicKeys.DELETION_PROTECTION_ENABLE)
                 || features.level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_DELETED_TOPICS)
             return Optional.empty();
         return Optional.of(new Refusal(Errors.INVALID_CONFIG, "Deletion protection needs level "
-                + KnownFeatures.WITH_DELETED_TOPICS + " of metadata.version, since older nodes would ignore it:"
+                + KnownFeatures.WITH_DELETED_TOPICS
+                + " of metadata.version, since older nodes would ignore it:"
                 + " upgrade all nodes, then run 'tidemark features upgrade'."));
     }
 
@@ -51,11 +50,14 @@ public final class DeletionProtection {
             Map<String, String> values) {
         Map<String, String> was = image.configs().of(changed).values();
         Map<String, String> ofAll = image.configs().of(ConfigResource.CLUSTER_DEFAULT).values();
-        Function<Map<String, String>, TopicDefaults> defaults = each -> changed.equals(ConfigResource.CLUSTER_DEFAULT)
-                ? new TopicDefaults(node, Map.of(), each) : new TopicDefaults(node, each, ofAll);
+        Function<Map<String, String>, TopicDefaults> defaults = each -> changed
+                .equals(ConfigResource.CLUSTER_DEFAULT)
+                        ? new TopicDefaults(node, Map.of(), each) : new TopicDefaults(node, each, ofAll);
         TopicDefaults before = defaults.apply(was);
         TopicDefaults after = defaults.apply(values);
-        return image.configs().byResource().entrySet().stream().filter(each -> each.getKey().type() == ConfigResourceType.TOPIC && image.configs().isProtected(each.getKey().name()))
+        return image.configs().byResource().entrySet().stream()
+                .filter(each -> each.getKey().type() == ConfigResourceType.TOPIC
+                        && image.configs().isProtected(each.getKey().name()))
                 .flatMap(each -> refuseChange(each.getKey().name(), before.forTopic(each.getValue().values()),
                         after.forTopic(each.getValue().values())).stream())
                 .findFirst();

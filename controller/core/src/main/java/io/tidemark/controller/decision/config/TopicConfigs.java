@@ -62,7 +62,7 @@ public final class TopicConfigs {
         return TopicRules.problem(topic, config, context.config())
                 .or(() -> TopicRules.validationProblem(topic, config, image.features()))
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem))
-.or(() -> DeletionProtection.refuseAtLevel(config, image.features()));
+                .or(() -> DeletionProtection.refuseAtLevel(config, image.features()));
     }
 
     /** Returns why a topic cannot change from values of its own to others; empty if it can. */
@@ -74,6 +74,6 @@ public final class TopicConfigs {
                     + " mirror's read-only copy: run 'tidemark mirror promote' first."));
         return TopicRules.changeProblem(topic, with(before), with(after))
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem))
-.or(() -> DeletionProtection.refuseChange(topic, with(before), with(after)));
+                .or(() -> DeletionProtection.refuseChange(topic, with(before), with(after)));
     }
 }

@@ -119,8 +119,8 @@ final class TopicTransitions {
             return invalid("The topic " + topic.name() + " is no read-only copy of the mirror " + mirror
                     + ", and may have records that exist only here.");
         return DeletionProtection.refuseDeletion(batch.image(), topic.name())
-.or(() -> batch.add(List.of(MetadataRecord.newBuilder()
-                .setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id)).build())));
+                .or(() -> batch.add(List.of(MetadataRecord.newBuilder()
+                        .setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id)).build())));
     }
 
     private Optional<Refusal> forget(String topic) {

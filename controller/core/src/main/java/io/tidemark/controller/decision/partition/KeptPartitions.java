@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
+
 /**
  * The partitions of deleted topics that are kept. Nobody writes to them, so a replica that was in sync stays so while
  * its broker is away. That ends when the broker may have lost what it had written.
@@ -37,7 +38,8 @@ public final class KeptPartitions {
      * @param image in which the topic has just been undeleted
      */
     public static List<MetadataRecord> elect(ClusterImage image, KeptTopic kept, DecisionContext context) {
-        int epoch = kept.event().getSuspicionsList().stream().mapToInt(KeptReplicasSuspected::getMinLeaderEpoch)
+        int epoch = kept.event().getSuspicionsList().stream()
+                .mapToInt(KeptReplicasSuspected::getMinLeaderEpoch)
                 .reduce(kept.leaderEpoch() + 1, Math::max);
         List<MetadataRecord> records = new ArrayList<>();
         for (int number = 0; number < kept.topic().partitions().size(); number++)
@@ -71,7 +73,8 @@ public final class KeptPartitions {
     /** Returns the replica whose log is compared with the others if none is known to have all records. */
     private static int lastKnownLeader(PartitionImage was, Set<Integer> lost) {
         return IntStream.concat(IntStream.of(was.leader(), was.lastKnownLeader()), was.replicas().stream())
-                .filter(id -> id != PartitionImage.NO_LEADER && was.isLeaderCandidate(id) && !lost.contains(id))
+                .filter(id -> id != PartitionImage.NO_LEADER && was.isLeaderCandidate(id)
+                        && !lost.contains(id))
                 .findFirst().orElse(PartitionImage.NO_LEADER);
     }
 
@@ -80,6 +83,7 @@ public final class KeptPartitions {
         List<Uuid> ids = was.replicas().stream()
                 .mapToObj(id -> lost.contains(id) ? ReplicaDirectories.LOST : was.directory(id))
                 .map(id -> ReplicaDirectories.isMark(id) ? Uuid.ZERO_UUID : id).toList();
-        return ids.stream().allMatch(Uuid.ZERO_UUID::equals) ? ReplicaDirectories.UNKNOWN : ReplicaDirectories.of(ids);
+        return ids.stream().allMatch(Uuid.ZERO_UUID::equals) ? ReplicaDirectories.UNKNOWN
+                : ReplicaDirectories.of(ids);
     }
 }

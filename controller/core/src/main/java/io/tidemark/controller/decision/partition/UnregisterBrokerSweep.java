@@ -59,7 +59,7 @@ public final class UnregisterBrokerSweep extends BrokerSweep {
         if (!walk.isAtEnd())
             return records;
         records.addAll(CordonedBrokers.clear(image, brokerId));
- records.addAll(KeptPartitions.suspect(image, brokerId, true));
+        records.addAll(KeptPartitions.suspect(image, brokerId, true));
         records.add(MetadataRecord.newBuilder()
                 .setBrokerUnregistered(BrokerUnregistered.newBuilder()
                         .setBrokerId(brokerId)

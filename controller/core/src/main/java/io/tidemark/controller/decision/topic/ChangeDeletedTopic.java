@@ -15,11 +15,13 @@ import io.tidemark.controller.decision.DecisionContext;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
+
 /** Undeletes or purges a deleted topic, or stores a transaction marker for it. */
 public final class ChangeDeletedTopic {
     private ChangeDeletedTopic() {}
 
-    public static ControllerResult<DeletedTopicsResponse> decide(ClusterImage image, DeletedTopicsRequest request,
+    public static ControllerResult<DeletedTopicsResponse> decide(ClusterImage image,
+            DeletedTopicsRequest request,
             DecisionContext context) {
         if (request.hasMarker())
             return keep(image.deletions(), request.getMarker());
@@ -27,12 +29,15 @@ public final class ChangeDeletedTopic {
         KeptTopic kept = image.deletions().kept(id);
         // The broker has authorized the request by the name.
         if (kept == null || !kept.name().equals(request.getTopic()))
-            return refused("No deleted topic has this name and the id " + id + ": it was purged or undeleted.");
+            return refused(
+                    "No deleted topic has this name and the id " + id + ": it was purged or undeleted.");
         ControllerResult<DeletedTopicsResponse> result = switch (request.getOperationCase()) {
             case UNDELETE_AS -> undelete(new TopicUndeletion(image, kept, request.getUndeleteAs(), context));
-            case PURGE_BECAUSE -> new ControllerResult<>(List.of(TopicPurges.purge(kept, request.getPurgeBecause(), 0, context)),
+            case PURGE_BECAUSE -> new ControllerResult<>(
+                    List.of(TopicPurges.purge(kept, request.getPurgeBecause(), 0, context)),
                     DeletedTopicsResponse.getDefaultInstance());
-            case LIST, MARKER, OPERATION_NOT_SET -> refused("The active controller does not support this change.");
+            case LIST, MARKER, OPERATION_NOT_SET ->
+                refused("The active controller does not support this change.");
         };
         return request.getValidateOnly() ? ControllerResult.withoutRecords(result.response()) : result;
     }
@@ -43,18 +48,21 @@ public final class ChangeDeletedTopic {
             return refused(problem.get());
         List<MetadataRecord> records = undeletion.records();
         if (!new BoundedBatch().add(records))
-            return refused("The topic has too many partitions to be undeleted in one change of the metadata.");
+            return refused(
+                    "The topic has too many partitions to be undeleted in one change of the metadata.");
         long elected = records.stream().map(MetadataRecord::getPartitionChanged)
                 .filter(each -> each.hasLeader() && each.getLeader() != PartitionImage.NO_LEADER).count();
         return new ControllerResult<>(records, DeletedTopicsResponse.newBuilder()
-                .setLeaderlessPartitions(undeletion.kept().topic().partitions().size() - (int) elected).build());
+                .setLeaderlessPartitions(undeletion.kept().topic().partitions().size() - (int) elected)
+                .build());
     }
 
     private static ControllerResult<DeletedTopicsResponse> keep(DeletionsImage deletions, MarkerKept marker) {
         Uuid id = UuidValues.toUuid(marker.getTopicId());
         boolean isNew = !deletions.isPurged(id) && deletions.hasRoomForMarkers()
                 && deletions.of(id).stream().anyMatch(each -> DeletionsImage.lacks(each, marker));
-        return new ControllerResult<>(isNew ? List.of(MetadataRecord.newBuilder().setMarkerKept(marker).build()) : List.of(),
+        return new ControllerResult<>(
+                isNew ? List.of(MetadataRecord.newBuilder().setMarkerKept(marker).build()) : List.of(),
                 DeletedTopicsResponse.getDefaultInstance());
     }
 

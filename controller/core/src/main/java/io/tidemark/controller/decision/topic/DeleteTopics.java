@@ -7,8 +7,6 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.MovedTopicChanged;
-import io.tidemark.common.metadata.record.TopicDeleted;
-import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
@@ -53,7 +51,7 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         Map<Object, Integer> times = new HashMap<>();
         all.forEach(each -> times.merge(identity(each), 1, Integer::sum));
         BoundedBatch batch = new BoundedBatch();
- TopicConfigs configs = new TopicConfigs(image, context);
+        TopicConfigs configs = new TopicConfigs(image, context);
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
         Set<Object> reported = new HashSet<>();
         for (Resolved each : all) {
@@ -105,7 +103,8 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         return name == null ? each.state().topicId() : name;
     }
 
-    private static Optional<Refusal> delete(ClusterImage image, Resolved each, TopicConfigs configs, DecisionContext context,
+    private static Optional<Refusal> delete(ClusterImage image, Resolved each, TopicConfigs configs,
+            DecisionContext context,
             BoundedBatch batch) {
         boolean byName = each.state().name() != null;
         boolean byId = !each.state().topicId().equals(Uuid.ZERO_UUID);
@@ -121,12 +120,14 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
             return byName ? refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.")
                     : refused(Errors.UNKNOWN_TOPIC_ID, "No topic with this id exists.");
         return DeletionProtection.refuseDeletion(image, topic.name())
-.or(() -> context.quota().charge(topic.partitions().size()))
-.or(() -> addDeletion(image, topic, TopicPurges.deletion(image, topic, configs, context), batch));
+                .or(() -> context.quota().charge(topic.partitions().size()))
+                .or(() -> addDeletion(image, topic, TopicPurges.deletion(image, topic, configs, context),
+                        batch));
     }
 
-    private static Optional<Refusal> addDeletion(ClusterImage image, TopicImage topic, MetadataRecord deletion, BoundedBatch batch) {
- List<MetadataRecord> records = new ArrayList<>(List.of(deletion));
+    private static Optional<Refusal> addDeletion(ClusterImage image, TopicImage topic,
+            MetadataRecord deletion, BoundedBatch batch) {
+        List<MetadataRecord> records = new ArrayList<>(List.of(deletion));
         MirrorChanged mirror = promotedFrom(image, topic);
         if (mirror != null) {
             if (image.mirrors().movedTopics(mirror.getName()).size() >= MAX_MOVED_TOPICS)

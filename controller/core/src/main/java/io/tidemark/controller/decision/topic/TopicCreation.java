@@ -172,8 +172,9 @@ final class TopicCreation {
                     RestoredTopic.CONFIG + " must be TOPICID:LEADEREPOCH, for a topic with"
                             + " remote.storage.enable; 'tidemark tier restore' sets it.");
         if (image.deletions().isKept(restored.get().topicId()))
-            return refused(Errors.INVALID_CONFIG, "The topic was deleted here, and is still kept with all its records:"
-                    + " run 'tidemark topics undelete' instead.");
+            return refused(Errors.INVALID_CONFIG,
+                    "The topic was deleted here, and is still kept with all its records:"
+                            + " run 'tidemark topics undelete' instead.");
         return ids.isFree(restored.get().topicId()) ? Optional.empty()
                 : refused(Errors.INVALID_CONFIG,
                         "A topic already has the id " + restored.get().topicId() + ".");

@@ -18,14 +18,14 @@ import org.apache.kafka.common.Uuid;
  */
 final class TopicIds {
     private final TopicsImage topics;
- private final DeletionsImage deletions;
+    private final DeletionsImage deletions;
     private final Randomness randomness;
     private final List<Long> attempts;
     private final Set<Uuid> drawn = new HashSet<>();
 
     TopicIds(TopicsImage topics, DeletionsImage deletions, Randomness randomness, List<Long> attempts) {
         this.topics = topics;
- this.deletions = deletions;
+        this.deletions = deletions;
         this.randomness = randomness;
         this.attempts = attempts;
     }

@@ -45,22 +45,28 @@ public final class TopicPurges implements Sweep {
     }
 
     /** Returns the event that deletes a topic, and keeps it if possible. */
-    static MetadataRecord deletion(ClusterImage image, TopicImage topic, TopicConfigs configs, DecisionContext context) {
+    static MetadataRecord deletion(ClusterImage image, TopicImage topic, TopicConfigs configs,
+            DecisionContext context) {
         UuidValue id = UuidValues.of(topic.id());
         MirroredTopicChanged mirrored = image.mirrors().topic(topic.id());
         // Coordinators start anew on the successor of an internal topic, so its old state must never return.
         if (image.features().level(KnownFeatures.METADATA_VERSION) < KnownFeatures.WITH_DELETED_TOPICS
                 || Topic.isInternal(topic.name())
-                || settings(image, context.config()).currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS) == 0)
-            return MetadataRecord.newBuilder().setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id)).build();
-        long delayMs = Math.min(configs.of(topic).get(TopicKeys.FILE_DELETE_DELAY_MS), Long.MAX_VALUE - context.nowMs());
+                || settings(image, context.config())
+                        .currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS) == 0)
+            return MetadataRecord.newBuilder().setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id))
+                    .build();
+        long delayMs = Math.min(configs.of(topic).get(TopicKeys.FILE_DELETE_DELAY_MS),
+                Long.MAX_VALUE - context.nowMs());
         TopicKept.Builder event = TopicKept.newBuilder().setTopicId(id).setAtMs(context.nowMs())
                 .setFilesUntilMs(context.nowMs() + delayMs);
-        return MetadataRecord.newBuilder().setTopicKept(mirrored == null ? event : event.setMirrored(mirrored)).build();
+        return MetadataRecord.newBuilder()
+                .setTopicKept(mirrored == null ? event : event.setMirrored(mirrored)).build();
     }
 
     /** Returns deletions, followed by the purges that make room for them. */
-    static List<MetadataRecord> withPurges(ClusterImage image, List<MetadataRecord> deletions, DecisionContext context) {
+    static List<MetadataRecord> withPurges(ClusterImage image, List<MetadataRecord> deletions,
+            DecisionContext context) {
         if (deletions.stream().noneMatch(MetadataRecord::hasTopicKept))
             return deletions;
         ClusterImage after = image.replay(deletions, image.endOffset()).after();
@@ -92,12 +98,15 @@ public final class TopicPurges implements Sweep {
     }
 
     static MetadataRecord purge(KeptTopic topic, String reason, long filesUntilMs, DecisionContext context) {
-        return MetadataRecord.newBuilder().setTopicPurged(TopicPurged.newBuilder().setTopicId(UuidValues.of(topic.id()))
-                .setAtMs(context.nowMs()).setFilesUntilMs(filesUntilMs).setReason(reason)).build();
+        return MetadataRecord.newBuilder()
+                .setTopicPurged(TopicPurged.newBuilder().setTopicId(UuidValues.of(topic.id()))
+                        .setAtMs(context.nowMs()).setFilesUntilMs(filesUntilMs).setReason(reason))
+                .build();
     }
 
     private static DynamicBrokerConfig settings(ClusterImage image, NodeConfig node) {
-        return new DynamicBrokerConfig(node, Map.of(), image.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
+        return new DynamicBrokerConfig(node, Map.of(),
+                image.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
     }
 
     @Override

@@ -31,14 +31,18 @@ record TopicUndeletion(ClusterImage image, KeptTopic kept, String name, Decision
     /** Returns why the topic cannot return now, as a sentence; empty if it can. */
     Optional<String> problem() {
         if (image.topics().topic(name) != null)
-            return Optional.of("Another topic has the name " + name + " now: delete that one first, or choose another name.");
+            return Optional.of("Another topic has the name " + name
+                    + " now: delete that one first, or choose another name.");
         // A sweep over the partitions may have passed this topic's id already.
         if (!Collections.disjoint(kept.brokers(), context.leaving()))
-            return Optional.of("A broker with replicas of the topic is being fenced or registered: try again.");
-        if (!rejoinsMirror() && kept.event().getMirrored().getBoundsList().stream().anyMatch(MirrorBounds::hasTruncationOffset))
-            return Optional.of("The topic was being truncated, and can only return as its mirror's copy, under its own name.");
+            return Optional
+                    .of("A broker with replicas of the topic is being fenced or registered: try again.");
+        if (!rejoinsMirror() && kept.event().getMirrored().getBoundsList().stream()
+                .anyMatch(MirrorBounds::hasTruncationOffset))
+            return Optional.of(
+                    "The topic was being truncated, and can only return as its mirror's copy, under its own name.");
         return new TopicCreation(image, context).refuseName(name)
-                .or(() -> new ReplicaRoom(image, context).refuseByMemory( replicas())).map(Refusal::why)
+                .or(() -> new ReplicaRoom(image, context).refuseByMemory(replicas())).map(Refusal::why)
                 .or(() -> name.equals(kept.name()) ? Optional.empty() : problemOfNewName());
     }
 
@@ -50,13 +54,16 @@ record TopicUndeletion(ClusterImage image, KeptTopic kept, String name, Decision
 
     private Optional<String> problemOfNewName() {
         if (Topic.isInternal(name) || name.equals(RegistryTopic.NAME))
-            return Optional.of("The name " + name + " is reserved for the cluster's own records: choose another one.");
+            return Optional.of(
+                    "The name " + name + " is reserved for the cluster's own records: choose another one.");
         Map<String, String> own = kept.config().values();
         if (new TopicConfigs(image, context).with(own).get(TopicKeys.REMOTE_STORAGE_ENABLE))
-            return Optional.of("The objects in remote storage have the topic's name, so it can only return as "
-                    + kept.name() + ". If another topic has that name, delete it first.");
+            return Optional
+                    .of("The objects in remote storage have the topic's name, so it can only return as "
+                            + kept.name() + ". If another topic has that name, delete it first.");
         return context.policies().refuse(() -> new PolicyVerdicts.OfTopic(new RequestMetadata(name,
-                kept.topic().partitions().size(), (short) replicas().getFirst().size(), null, own))).map(Refusal::why);
+                kept.topic().partitions().size(), (short) replicas().getFirst().size(), null, own)))
+                .map(Refusal::why);
     }
 
     List<MetadataRecord> records() {
@@ -76,7 +83,9 @@ record TopicUndeletion(ClusterImage image, KeptTopic kept, String name, Decision
                 rejoinsMirror() ? was : was.toBuilder().clearMirror().setPromoted(true).build()).build());
         if (rejoinsMirror())
             records.add(MetadataRecord.newBuilder()
-                    .setMovedTopicChanged(MovedTopicChanged.newBuilder().setMirror(was.getMirror()).setTopic(name)).build());
+                    .setMovedTopicChanged(
+                            MovedTopicChanged.newBuilder().setMirror(was.getMirror()).setTopic(name))
+                    .build());
     }
 
     private boolean rejoinsMirror() {

@@ -1,6 +1,7 @@
 package io.tidemark.controller.decision.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.Events;
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.junit.jupiter.api.Test;
+
 class ChangeDeletedTopicTest {
     private final DecisionContext context = ClusterImages.context();
     private ClusterImage image = ClusterImages.withTopic(ClusterImages.ofBrokers(3), "orders", 0, 1, 2)
@@ -41,7 +43,8 @@ class ChangeDeletedTopicTest {
     }
 
     private void delete(String... names) {
-        apply(new DeleteTopics().decide(image, new DeleteTopicsRequestData().setTopicNames(List.of(names)), context));
+        apply(new DeleteTopics().decide(image, new DeleteTopicsRequestData().setTopicNames(List.of(names)),
+                context));
     }
 
     private DeletedTopicsRequest.Builder request() {
@@ -114,22 +117,27 @@ class ChangeDeletedTopicTest {
 
     @Test
     void aRefusedOrValidatedChangeLeavesTheTopicKept() {
-        image = image.replay(Events.config(ConfigResourceType.TOPIC, "orders", Map.of("remote.storage.enable", "true")));
+        image = image.replay(
+                Events.config(ConfigResourceType.TOPIC, "orders", Map.of("remote.storage.enable", "true")));
         delete("orders");
         assertThat(change(request().setUndeleteAs("orders").setValidateOnly(true))).isEmpty();
-        assertThat(ChangeDeletedTopic.decide(image, request().setUndeleteAs("orders").build(), context.limitedBy(_ -> 0))
+        assertThat(ChangeDeletedTopic
+                .decide(image, request().setUndeleteAs("orders").build(), context.limitedBy(_ -> 0))
                 .response().getError()).contains("memory for 0 more");
         image = image.replay(Events.topic(new Uuid(9, 9), "orders"));
 
-        Map.of("orders", "Another topic has", "a/b", "may contain only", "__consumer_offsets", "reserved", "old", "remote storage")
+        Map.of("orders", "Another topic has", "a/b", "may contain only", "__consumer_offsets", "reserved",
+                "old", "remote storage")
                 .forEach((name, why) -> assertThat(change(request().setUndeleteAs(name))).contains(why));
-        assertThat(change(request().setTopic("mine").setPurgeBecause(""))).contains("No deleted topic has this name");
+        assertThat(change(request().setTopic("mine").setPurgeBecause("")))
+                .contains("No deleted topic has this name");
         assertThat(image.deletions().isKept(id)).isTrue();
     }
 
     @Test
     void aMirrorsCopyStaysOneUnderItsNameAndIsPromotedUnderAnother() {
-        image = image.replay(Events.record().setMirrorChanged(Events.mirror("m")).build()).replay(Events.mirrored(id, "m", false));
+        image = image.replay(Events.record().setMirrorChanged(Events.mirror("m")).build())
+                .replay(Events.mirrored(id, "m", false));
         delete("orders");
         undelete("orders");
         assertThat(image.mirrors().isReadOnly(id)).isTrue();
@@ -162,13 +170,15 @@ class ChangeDeletedTopicTest {
         assertThat(image.deletions().isKept(id)).isTrue();
 
         run(new TopicPurges(context.nowMs() + 500));
-        assertThat(image.deletions().purged().values()).map(each -> each.getPurge().getFilesUntilMs()).containsExactly(context.nowMs() + 60_000);
+        assertThat(image.deletions().purged().values()).map(each -> each.getPurge().getFilesUntilMs())
+                .containsExactly(context.nowMs() + 60_000);
     }
 
     @Test
     void theOldestTopicsMakeRoomForFurtherOnes() {
         setForAll("deleted.topic.max.count", 2);
-        image = ClusterImages.withTopic(ClusterImages.withTopic(image.replay(Events.topicKept(id, 1)), "a", 0), "b", 0);
+        image = ClusterImages
+                .withTopic(ClusterImages.withTopic(image.replay(Events.topicKept(id, 1)), "a", 0), "b", 0);
         delete("a", "b");
 
         assertThat(image.deletions().kept()).map(KeptTopic::name).containsExactlyInAnyOrder("a", "b");
@@ -187,15 +197,21 @@ class ChangeDeletedTopicTest {
     @Test
     void onlyTheFirstMarkerOfAProducerIsKeptAndAllAreBounded() {
         delete("orders");
-        MarkerKept.Builder marker = MarkerKept.newBuilder().setTopicId(UuidValues.of(id)).setName("orders").setProducerId(7);
+        MarkerKept.Builder marker = MarkerKept.newBuilder().setTopicId(UuidValues.of(id)).setName("orders")
+                .setProducerId(7);
         change(request().setMarker(marker.setCommit(true)));
         change(request().setMarker(marker.setCommit(false)));
-        assertThat(image.deletions().of(id).getLast().getMarkersList()).map(MarkerKept::getCommit).containsExactly(true);
+        assertThat(image.deletions().of(id).getLast().getMarkersList()).map(MarkerKept::getCommit)
+                .containsExactly(true);
 
-        image = image.replay(Events.record().setTopicHistory(TopicHistory.newBuilder().setTopicId(UuidValues.of(id))
-                .addDeletions(PastDeletion.newBuilder().setName("orders")
-                        .addAllMarkers(Collections.nCopies(DeletionsImage.MAX_MARKERS, marker.build())))).build());
+        image = image.replay(Events
+                .record().setTopicHistory(TopicHistory.newBuilder().setTopicId(UuidValues.of(id))
+                        .addDeletions(PastDeletion.newBuilder().setName("orders")
+                                .addAllMarkers(
+                                        Collections.nCopies(DeletionsImage.MAX_MARKERS, marker.build()))))
+                .build());
         change(request().setMarker(marker.setProducerId(8)));
-        assertThat(image.deletions().of(id).getLast().getMarkersCount()).isEqualTo(DeletionsImage.MAX_MARKERS);
+        assertThat(image.deletions().of(id).getLast().getMarkersCount())
+                .isEqualTo(DeletionsImage.MAX_MARKERS);
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.testing.bench.load;
 
 import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.bench.load.CommitStream.Schedule;
+import io.tidemark.testing.cluster.DiscardedTopics;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.io.IOException;
@@ -267,7 +268,7 @@ public final class LoadTopic implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (admin) {
-            admin.deleteTopics(List.of(name)).all().get();
+            DiscardedTopics.delete(admin, List.of(name)).get();
             for (int node : cluster.nodes())
                 TopicFiles.awaitGone(name, cluster.logDirectory(node));
         } catch (ExecutionException e) {

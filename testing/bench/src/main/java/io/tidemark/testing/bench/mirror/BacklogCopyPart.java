@@ -11,6 +11,7 @@ import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.bench.load.ProduceLoad;
 import io.tidemark.testing.bench.load.TopicFiles;
 import io.tidemark.testing.cluster.Command;
+import io.tidemark.testing.cluster.DiscardedTopics;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
@@ -173,7 +174,7 @@ public final class BacklogCopyPart implements Part {
 
         /** MirrorMaker's own topics go too, so that it begins again. */
         private void deleteTopics() throws Exception {
-            admin.deleteTopics(admin.listTopics().names().get()).all().get();
+            DiscardedTopics.delete(admin, admin.listTopics().names().get()).get();
             for (int node : nodes.nodes())
                 TopicFiles.awaitGone(topic, nodes.logDirectory(node));
             SystemSync.sync(directory);

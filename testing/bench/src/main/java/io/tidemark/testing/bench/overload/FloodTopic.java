@@ -1,6 +1,7 @@
 package io.tidemark.testing.bench.overload;
 
 import io.tidemark.testing.cluster.CreatedTopics;
+import io.tidemark.testing.cluster.DiscardedTopics;
 import io.tidemark.testing.cluster.Polling;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.io.File;
@@ -67,7 +68,7 @@ record FloodTopic(ServerCluster cluster, Admin admin, String name, int partition
     /** A deletion with an unknown outcome only leaves the files until the cluster ends. */
     void delete() throws ExecutionException, InterruptedException {
         try {
-            admin.deleteTopics(List.of(name)).all().get();
+            DiscardedTopics.delete(admin, List.of(name)).get();
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof RetriableException))
                 throw e;

@@ -1,8 +1,8 @@
 package io.tidemark.testing.system.commands;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.tidemark.testing.cluster.TieredCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.InProcessCommand;
@@ -49,15 +49,16 @@ class UndeleteIT {
 
     @BeforeEach
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        cluster = TidemarkCluster.create(directory, LAUNCHER, 3, TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS + """
-                auto.create.topics.enable=false
-                group.initial.rebalance.delay.ms=0
-                group.consumer.min.heartbeat.interval.ms=300
-                group.consumer.heartbeat.interval.ms=300
-                share.coordinator.state.topic.prune.interval.ms=200
-                """);
+        cluster = TidemarkCluster.create(directory, LAUNCHER, 3,
+                TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS + """
+                        auto.create.topics.enable=false
+                        group.initial.rebalance.delay.ms=0
+                        group.consumer.min.heartbeat.interval.ms=300
+                        group.consumer.heartbeat.interval.ms=300
+                        share.coordinator.state.topic.prune.interval.ms=200
+                        """);
         admin = Admin.create(settings(Map.of()));
- clients.add(admin);
+        clients.add(admin);
         cluster.startAll();
     }
 
@@ -94,7 +95,8 @@ class UndeleteIT {
             admin.alterShareGroupOffsets("queue", Map.of(new TopicPartition("orders", 0), 1L)).all().get();
             run("topics delete orders --yes");
             for (var each : members)
-                await("the member loses its partitions", () -> each.poll(POLL).isEmpty() && each.assignment().isEmpty());
+                await("the member loses its partitions",
+                        () -> each.poll(POLL).isEmpty() && each.assignment().isEmpty());
             assertThat(offsets("classic")).isEmpty();
             assertThat(run("topics list --deleted --json")).contains("\"topic\":\"orders\"");
 
@@ -127,9 +129,11 @@ class UndeleteIT {
         Producer<String, String> open = inTransaction("renamed", true);
         cluster.process(3).terminate();
         run("topics delete orders --yes");
-        admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(3, 1, 2), 1, List.of(1, 2, 3), 2, List.of(2, 3, 1))))).all().get();
+        admin.createTopics(List.of(new NewTopic("orders",
+                Map.of(0, List.of(3, 1, 2), 1, List.of(1, 2, 3), 2, List.of(2, 3, 1))))).all().get();
         List<String> ofSuccessor = send(producer(Map.of()), "orders", "successor");
-        admin.alterConsumerGroupOffsets("classic", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0))).all().get();
+        admin.alterConsumerGroupOffsets("classic",
+                Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0))).all().get();
         assertThat(refusal("topics undelete orders")).contains("Another topic has the name");
 
         run("topics undelete orders --as old");
@@ -140,17 +144,24 @@ class UndeleteIT {
 
         assertContents("old", written);
         assertContents("orders", ofSuccessor);
-        assertThat(offsets("classic")).isEqualTo(Map.of("orders-0", 0L, "old-0", 1L, "old-1", 1L, "old-2", 1L));
-        assertThat(admin.listShareGroupOffsets(Map.of("queue", new ListShareGroupOffsetsSpec())).partitionsToOffsetInfo("queue").get())
-                .hasEntrySatisfying(new TopicPartition("old", 0), each -> assertThat(each.startOffset()).isOne());
-        assertThat(logs(3)).containsExactlyInAnyOrder("orders-0", "orders-1", "orders-2", "old-0", "old-1", "old-2");
+        assertThat(offsets("classic"))
+                .isEqualTo(Map.of("orders-0", 0L, "old-0", 1L, "old-1", 1L, "old-2", 1L));
+        assertThat(admin.listShareGroupOffsets(Map.of("queue", new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo("queue").get())
+                .hasEntrySatisfying(new TopicPartition("old", 0),
+                        each -> assertThat(each.startOffset()).isOne());
+        assertThat(logs(3)).containsExactlyInAnyOrder("orders-0", "orders-1", "orders-2", "old-0", "old-1",
+                "old-2");
     }
 
     private void aProtectedTopicStays() throws Exception {
         run("topics alter old --config deletion.protection.enable=true");
         assertThat(refusal("topics delete old --purge --yes")).contains("is protected");
-        InProcessCommand.await(cluster, each -> each.err().contains("is protected"), "records", "delete", "old", "--before", "1", "--dry-run");
-        assertThatThrownBy(() -> admin.deleteRecords(Map.of(new TopicPartition("old", 0), RecordsToDelete.beforeOffset(1))).all().get())
+        InProcessCommand.await(cluster, each -> each.err().contains("is protected"), "records", "delete",
+                "old", "--before", "1", "--dry-run");
+        assertThatThrownBy(() -> admin
+                .deleteRecords(Map.of(new TopicPartition("old", 0), RecordsToDelete.beforeOffset(1))).all()
+                .get())
                 .hasCauseInstanceOf(PolicyViolationException.class);
         run("topics alter old --config deletion.protection.enable=false");
     }
@@ -187,7 +198,8 @@ class UndeleteIT {
 
     private Map<String, Long> offsets(String group) throws Exception {
         return admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().entrySet().stream()
-                .collect(Collectors.toMap(each -> each.getKey().toString(), each -> each.getValue().offset()));
+                .collect(
+                        Collectors.toMap(each -> each.getKey().toString(), each -> each.getValue().offset()));
     }
 
     private void awaitOpenTransactions(int count) throws Exception {
@@ -205,7 +217,8 @@ class UndeleteIT {
         return producer;
     }
 
-    private static List<String> send(Producer<String, String> producer, String topic, String text) throws Exception {
+    private static List<String> send(Producer<String, String> producer, String topic, String text)
+            throws Exception {
         List<String> values = new ArrayList<>();
         for (int i = 0; i < PARTITIONS; i++) {
             values.add(text + " " + i);
@@ -215,8 +228,10 @@ class UndeleteIT {
     }
 
     private void assertContents(String topic, List<String> expected) throws Exception {
-        try (var reader = new KafkaConsumer<>(settings(Map.of()), new StringDeserializer(), new StringDeserializer())) {
-            reader.assign(IntStream.range(0, PARTITIONS).mapToObj(each -> new TopicPartition(topic, each)).toList());
+        try (var reader = new KafkaConsumer<>(settings(Map.of()), new StringDeserializer(),
+                new StringDeserializer())) {
+            reader.assign(IntStream.range(0, PARTITIONS).mapToObj(each -> new TopicPartition(topic, each))
+                    .toList());
             assertThat(read(reader, expected.size())).containsExactlyInAnyOrderElementsOf(expected);
         }
     }
@@ -232,11 +247,13 @@ class UndeleteIT {
 
     /** Its group has the name of its protocol. */
     private KafkaConsumer<String, String> consumer(String protocol) {
-        return new KafkaConsumer<>(settings(Map.of("group.id", protocol, "group.protocol", protocol)), new StringDeserializer(), new StringDeserializer());
+        return new KafkaConsumer<>(settings(Map.of("group.id", protocol, "group.protocol", protocol)),
+                new StringDeserializer(), new StringDeserializer());
     }
 
     private Producer<String, String> producer(Map<String, Object> own) {
-        Producer<String, String> producer = new KafkaProducer<>(settings(own), new StringSerializer(), new StringSerializer());
+        Producer<String, String> producer = new KafkaProducer<>(settings(own), new StringSerializer(),
+                new StringSerializer());
         clients.add(() -> producer.close(Duration.ZERO));
         return producer;
     }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Walks the table of routes, so that a new one is covered too. */
 class EveryRouteCases extends PageCases {
     /** Forms that ask nothing of the cluster, and lists that have only what the user may see. */
-    private static final Set<String> OPEN_PAGES = Set.of("topics", "groups", "schemas", "topic-create", "topics-deleted", "topic-undelete", "topic-purge",
+    private static final Set<String> OPEN_PAGES = Set.of("topics", "groups", "schemas", "topic-create",
+            "topics-deleted", "topic-undelete", "topic-purge",
             "user-add", "user-password", "user-remove", "acl-add", "acl-remove", "quota-set", "quota-remove");
 
     @Test

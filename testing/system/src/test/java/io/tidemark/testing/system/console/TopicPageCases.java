@@ -40,7 +40,8 @@ class TopicPageCases extends PageCases {
                 .confirm("life").click("Delete topic").await("Deleted life").open(Href.topic("life"))
                 .reloadUntil("There is no topic");
 
-        browser.open("topics-deleted?q=life").reloadUntil("1 deleted topic").click("Undelete").fill("Name", "life-again")
+        browser.open("topics-deleted?q=life").reloadUntil("1 deleted topic").click("Undelete")
+                .fill("Name", "life-again")
                 .click("Undelete topic").await("Undeleted life-again").reloadUntil("Offsets 3");
         cluster.admin.deleteTopics(List.of("life-again")).all().get();
         browser.open("topics-deleted?q=life").reloadUntil("life-again").click("Purge").confirm("life-again")

@@ -68,7 +68,8 @@ class RemoteStorageIT {
             compare(second);
             sweep(second, bucket);
             get(second.admin().deleteTopics(List.of("events")).all());
-            assertThat(second.run("tier", "sweep", "--abandon", "events", "--yes").err()).contains("topics purge");
+            assertThat(second.run("tier", "sweep", "--abandon", "events", "--yes").err())
+                    .contains("topics purge");
             second.output("topics", "undelete", "events");
             EVENTS.readAll(second, RECORDS + 200);
 

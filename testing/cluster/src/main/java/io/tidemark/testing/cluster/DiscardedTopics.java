@@ -15,10 +15,13 @@ public final class DiscardedTopics {
     private DiscardedTopics() {}
 
     /** Makes the cluster keep no deleted topics from now on, and deletes some. */
-    public static KafkaFuture<Void> delete(Admin admin, Collection<String> names) throws InterruptedException {
+    public static KafkaFuture<Void> delete(Admin admin, Collection<String> names)
+            throws InterruptedException {
         try {
             admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""),
-                    List.of(new AlterConfigOp(new ConfigEntry("deleted.topic.retention.ms", "0"), AlterConfigOp.OpType.SET)))).all().get();
+                    List.of(new AlterConfigOp(new ConfigEntry("deleted.topic.retention.ms", "0"),
+                            AlterConfigOp.OpType.SET))))
+                    .all().get();
         } catch (ExecutionException _) {
             // Earlier releases refuse the key, and keep no deleted topics.
         }

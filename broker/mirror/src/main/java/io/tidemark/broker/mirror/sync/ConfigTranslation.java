@@ -24,7 +24,8 @@ final class ConfigTranslation {
     private static final byte BUILT_IN = DescribeConfigsResponse.ConfigSource.DEFAULT_CONFIG.id();
 
     private static final Pattern OF_CLUSTER = Pattern
-            .compile("remote\\..*|local\\.retention\\..*|.*\\.throttled\\.replicas|deletion\\.protection\\.enable");
+            .compile(
+                    "remote\\..*|local\\.retention\\..*|.*\\.throttled\\.replicas|deletion\\.protection\\.enable");
 
     /** With this cluster's default in place of one of these, records could be deleted that the source keeps. */
     private static final Set<ConfigKey<?>> DELETING = Set.of(TopicKeys.CLEANUP_POLICY, TopicKeys.RETENTION_MS,

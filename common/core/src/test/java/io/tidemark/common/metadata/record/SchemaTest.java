@@ -27,6 +27,12 @@ class SchemaTest {
             21 topic_deleted
             22 partition_created
             23 partition_changed
+            24 topic_kept
+            25 topic_undeleted
+            26 topic_history
+            27 topic_purged
+            28 kept_replicas_suspected
+            29 marker_kept
             30 config_changed
             31 client_quota_changed
             32 feature_level_changed

@@ -49,8 +49,10 @@ class DeletionProtectionTest {
 
     @Test
     void otherChangesAndDefaultsThatItOverridesAreAllowed() {
-        assertThat(alter(ConfigResource.Type.TOPIC, "orders", "retention.ms=-1 segment.ms=1000")).isEqualTo(Errors.NONE);
-        assertThat(alter(ConfigResource.Type.TOPIC, "orders", "deletion.protection.enable=false")).isEqualTo(Errors.NONE);
+        assertThat(alter(ConfigResource.Type.TOPIC, "orders", "retention.ms=-1 segment.ms=1000"))
+                .isEqualTo(Errors.NONE);
+        assertThat(alter(ConfigResource.Type.TOPIC, "orders", "deletion.protection.enable=false"))
+                .isEqualTo(Errors.NONE);
         image = image.replay(Events.config(ConfigResourceType.TOPIC, "orders", Map.of("retention.ms", "5")));
         assertThat(alter(ConfigResource.Type.BROKER, "", "log.retention.ms=1")).isEqualTo(Errors.NONE);
     }

@@ -4,6 +4,7 @@ import io.tidemark.broker.replica.TopicSettings;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
+import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.JsonObject;
@@ -36,6 +37,10 @@ final class TopicPublisher {
             // After a recovery of the quorum, the stored description may be newer than the image.
             if (descriptions.isListed(topic.id()) ? !QuorumRecovery.isUnconfirmed(image) : usesStore)
                 publish(CatalogTopic.of(topic, image, settings.of(topic.name())));
+        }
+        for (KeptTopic each : image.deletions().kept()) {
+            if (settings.of(each).get(TopicKeys.REMOTE_STORAGE_ENABLE))
+                inUse.add(each.id().toString());
         }
         beat(new CatalogHeartbeat(JsonObject.FORMAT, image.clusterId(), nowMs, intervalMs, inUse));
     }

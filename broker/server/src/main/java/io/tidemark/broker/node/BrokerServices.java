@@ -10,6 +10,7 @@ import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
 import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.coordinator.CoordinatorService;
+import io.tidemark.broker.deleted.DeletedTopicService;
 import io.tidemark.broker.group.api.GroupService;
 import io.tidemark.broker.mirror.MirrorService;
 import io.tidemark.broker.mirror.port.MirrorController;
@@ -39,9 +40,11 @@ import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.replication.directory.LogDirectory;
 import java.nio.file.Path;
+import io.tidemark.common.port.StateKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -95,6 +98,9 @@ final class BrokerServices {
         Collections.addAll(services, status, quotas,
                 new ThrottleStatus(quotas.requests(), network.addressQuotas()),
                 new DiskService(context, replicas.host()),
+                new DeletedTopicService(broker, context.store(), context.environment().disk(),
+                        Map.of(StateKind.OFFSETS, groups.coordinators()::keptTopics, StateKind.SHARES,
+                                share.coordinators()::storedTopics)),
                 new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
                 new RecordService(broker, transactions.verifier(), registry.validation(),
                         ValidationThreads.of(Runtime.getRuntime().availableProcessors(),

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.coordinator.RecordExpiry;
 import io.tidemark.broker.coordinator.SteppedMachine.Log;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
@@ -147,12 +149,12 @@ class OffsetExpiryTest {
 
     @Test
     void offsetsDoNotExpireWhileARecoveryIsUnconfirmed() {
-        offsets.isExpirySuspended = true;
+        offsets.image = ClusterImage.EMPTY.replay(Events.recovered(1), 1).after();
         offsets.committed("g", "t", 0, 5);
         offsets.runtime.passMs(3 * RETENTION_MS);
         assertThat(offsets.offset("g", "t", 0)).isEqualTo(5);
 
-        offsets.isExpirySuspended = false;
+        offsets.image = ClusterImage.EMPTY;
         offsets.runtime.passMs(CHECK_INTERVAL_MS);
         assertThat(offsets.offset("g", "t", 0)).isEqualTo(-1);
     }

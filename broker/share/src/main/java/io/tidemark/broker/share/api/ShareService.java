@@ -60,6 +60,10 @@ public final class ShareService implements BrokerService {
                 ofSessions);
     }
 
+    public ShareCoordinators coordinators() {
+        return coordinators;
+    }
+
     /** Returns the access to the states of all share partitions in the cluster. */
     public ShareStateStore states() {
         return states;

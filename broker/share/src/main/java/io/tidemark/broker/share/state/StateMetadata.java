@@ -7,13 +7,13 @@ interface StateMetadata {
     /** Whether the partition of a share partition exists. */
     boolean exists(SharePartitionId partition);
 
-    /** Whether a share partition's state must stay: its partition exists, or the metadata may be stale. */
-    default boolean mayExist(SharePartitionId partition) {
-        return exists(partition);
-    }
-
     /** Returns the newest epoch of a group's coordinator; {@link GroupLeadership#UNKNOWN} if it has none. */
     default int groupEpoch(String groupId) {
         return GroupLeadership.UNKNOWN;
+    }
+
+    /** Whether the state of a share partition is still needed: its partition may exist, or can be undeleted. */
+    default boolean isNeeded(SharePartitionId partition) {
+        return exists(partition);
     }
 }

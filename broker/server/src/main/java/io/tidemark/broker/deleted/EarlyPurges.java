@@ -3,6 +3,7 @@ package io.tidemark.broker.deleted;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.KeptTopic;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.Disk;
@@ -158,7 +159,7 @@ final class EarlyPurges {
     }
 
     private void purge(Iterator<KeptTopic> topics, String reason, Countdown left) {
-        if (!topics.hasNext()) {
+        if (!topics.hasNext() || QuorumRecovery.isUnconfirmed(broker.images().get())) {
             left.countDown();
             return;
         }

@@ -11,8 +11,10 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.NoOp;
 import io.tidemark.common.metadata.record.ProducerIdsAllocated;
+import io.tidemark.common.metadata.record.TopicKept;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.replication.directory.StoredLog;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,7 @@ final class RecoveryPlan {
         this.reports = reports;
         topics = new TopicReconciliation(reports);
         id = reports.recoveryId();
-        ClusterImage revised = reports.metadata().image(this::revise);
+        ClusterImage revised = FoundMetadata.of(Path.of(reports.metadata().origin()), reports.metadata().writtenMs(), topics.image()).image(this::revise);
         List<MetadataRecord.Builder> additions = new ArrayList<>(topics.additions());
         reports.voters().forEach(each -> additions.add(MetadataRecord.newBuilder().setVoterAdded(each)));
         additions.addAll(List.of(barrier(), producerIds(), unconfirmed()));
@@ -76,11 +78,19 @@ final class RecoveryPlan {
             // The logs may have been truncated long ago, and have new records at those offsets.
             case MIRRORED_TOPIC_CHANGED -> now.getMirroredTopicChangedBuilder().getBoundsBuilderList()
                     .forEach(MirrorBounds.Builder::clearTruncationOffset);
+            case TOPIC_KEPT -> reviseKept(now.getTopicKeptBuilder());
             default -> {
                 return was;
             }
         }
         return now.build();
+    }
+
+    /** Its partitions are reconciled like all others, which makes earlier suspicions obsolete. */
+    private static void reviseKept(TopicKept.Builder topic) {
+        topic.clearSuspicions();
+        if (topic.hasMirrored())
+            topic.getMirroredBuilder().getBoundsBuilderList().forEach(MirrorBounds.Builder::clearTruncationOffset);
     }
 
     /** With another epoch and incarnation, a process that still runs cannot continue its session. */

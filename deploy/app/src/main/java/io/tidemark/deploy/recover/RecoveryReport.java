@@ -90,7 +90,7 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
         out.compactArray(logs, log -> out.uuid(log.id().topicId()).int32(log.id().partition())
                 .compactString(log.id().topic()).int32(log.lastEpoch()).int64(log.endOffset())
                 .int32(log.highestEpoch())
-                .int64(log.highestProducerId()));
+                .int64(log.highestProducerId()).int8(log.isKept() ? 1 : 0));
         return out.compactStrings(problems).written();
     }
 
@@ -110,6 +110,6 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
     private static StoredLog decodeLog(FieldReader in) {
         return new StoredLog(new TopicIdPartition(in.uuid(), in.int32(), in.compactString()), in.int32(),
                 in.int64(),
-                in.int32(), in.int64());
+                in.int32(), in.int64(), in.int8() != 0);
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.deploy.recover;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.id.RestoredTopic;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -56,21 +57,31 @@ final class TopicReconciliation {
     }
 
     private final RecoveryReports reports;
+    private final MissedDeletions deletions;
     private final TopicsImage topics;
     private final Map<String, Map<Uuid, TopicLogs>> logsByName = new TreeMap<>();
     private final Map<LogDiscrepancy, List<String>> discrepancies = new EnumMap<>(LogDiscrepancy.class);
 
     TopicReconciliation(RecoveryReports reports) {
         this.reports = reports;
-        topics = reports.image().topics();
-        for (RecoveryReport report : reports.all()) {
-            for (StoredLog log : report.logs())
-                logsByName.computeIfAbsent(log.id().topic(), _ -> new TreeMap<>())
-                        .computeIfAbsent(log.id().topicId(),
-                                id -> new TopicLogs(id, log.id().topic(), new TreeMap<>()))
-                        .partitions().computeIfAbsent(log.id().partition(), _ -> new TreeMap<>())
-                        .merge(report.nodeId(), log, BinaryOperator.maxBy(StoredLog.BY_LENGTH));
-        }
+        deletions = new MissedDeletions(reports, this::note);
+        topics = deletions.image().topics();
+        for (RecoveryReport report : reports.all())
+            report.logs().forEach(log -> add(report.nodeId(), log));
+    }
+
+    private void add(int brokerId, StoredLog log) {
+        String name = deletions.nameOf(log);
+        if (name != null)
+            logsByName.computeIfAbsent(name, _ -> new TreeMap<>())
+                    .computeIfAbsent(log.id().topicId(), id -> new TopicLogs(id, name, new TreeMap<>()))
+                    .partitions().computeIfAbsent(log.id().partition(), _ -> new TreeMap<>())
+                    .merge(brokerId, log, BinaryOperator.maxBy(StoredLog.BY_LENGTH));
+    }
+
+    /** The image whose partitions are to be reconciled. */
+    ClusterImage image() {
+        return deletions.image();
     }
 
     /** The topics, partitions or logs of each kind, as far as they have been reconciled. */
@@ -82,12 +93,10 @@ final class TopicReconciliation {
 
     /** Returns the new state of a partition of the image's snapshot. */
     PartitionCreated reconcile(PartitionCreated was) {
-        TopicImage topic = topics.topic(UuidValues.toUuid(was.getTopicId()));
-        if (topic == null)
-            return was;
+        TopicImage topic = Objects.requireNonNull(deletions.topic(UuidValues.toUuid(was.getTopicId())));
         TopicLogs logs = logsByName.getOrDefault(topic.name(), Map.of()).get(topic.id());
         Map<Integer, StoredLog> holders = logs == null ? Map.of() : logs.of(was.getPartition());
-        String name = topic.name() + "-" + was.getPartition();
+        String name = (topics.topic(topic.id()) == null ? "deleted " : "") + topic.name() + "-" + was.getPartition();
         if (was.getAddingReplicasCount() + was.getRemovingReplicasCount() > 0)
             note(LogDiscrepancy.REASSIGNING, name);
         return leaderless(name, was, replicas(name, was.getReplicasList(), holders), holders);
@@ -146,6 +155,7 @@ final class TopicReconciliation {
                 .collect(Collectors.toCollection(HashSet::new));
         logsByName.forEach((name, byId) -> {
             TopicImage known = topics.topic(name);
+            byId.keySet().removeIf(image().deletions()::isKept);
             for (TopicLogs logs : byId.values()) {
                 if (known != null && known.id().equals(logs.id()) && isDense(logs, known.partitions().size()))
                     addPartitions(logs, known.partitions().size(), records);

@@ -14,6 +14,8 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.TopicPurged;
+import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.replication.directory.StoredLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +47,7 @@ class RecoveryPlanTest {
     @Test
     void countersRiseAboveAllThatWereUsedAndNoReplicaIsTrusted() throws Exception {
         log("t", TOPIC, 0, 0, 1);
-        logsOf(2).add(new StoredLog(new TopicIdPartition(TOPIC, 0, "t"), 4_000, 9, 5_000, 7_000_000_000L));
+        logsOf(2).add(new StoredLog(new TopicIdPartition(TOPIC, 0, "t"), 4_000, 9, 5_000, 7_000_000_000L, false));
 
         ClusterImage image = plan().image();
 
@@ -66,7 +68,7 @@ class RecoveryPlanTest {
 
     @Test
     void aProducerIdThatNoControllerHasIssuedIsIgnored() throws Exception {
-        logsOf(1).add(new StoredLog(new TopicIdPartition(TOPIC, 0, "t"), 0, 9, 0, Long.MAX_VALUE));
+        logsOf(1).add(new StoredLog(new TopicIdPartition(TOPIC, 0, "t"), 0, 9, 0, Long.MAX_VALUE, false));
 
         assertThat(plan().image().producerIds().nextProducerId())
                 .isEqualTo(1_000 + RecoveryPlan.PRODUCER_ID_GAP);
@@ -144,6 +146,43 @@ class RecoveryPlanTest {
     }
 
     @Test
+    void aTopicThatWasDeletedAndRecreatedSinceCanStillBeUndeleted() throws Exception {
+        images.put(1, STALE.replay(Events.featureLevel("metadata.version", 4)));
+        for (int broker : List.of(1, 2))
+            logsOf(broker).add(new StoredLog(new TopicIdPartition(TOPIC, 0, "t"), 7, 10, 7, -1, true));
+        log("t", OTHER, 0, 0, 2, 3);
+
+        RecoveryPlan plan = plan();
+
+        assertThat(plan.discrepancies()).containsOnlyKeys(LogDiscrepancy.DELETED, LogDiscrepancy.NEW_TOPIC);
+        assertThat(plan.image().topics().all()).extracting(TopicImage::id).containsExactly(OTHER);
+        PartitionImage kept = plan.image().deletions().kept().getFirst().topic().partitions().get(0);
+        assertThat(kept.leaderEpoch()).isEqualTo(7 + TopicReconciliation.EPOCH_GAP);
+        assertThat(kept.isLastLeaderUnknown()).isTrue();
+    }
+
+    @Test
+    void aDeletedTopicIsServedOnlyIfALogShowsItsUndelete() throws Exception {
+        images.put(1, STALE.replay(Events.topicKept(TOPIC, 1)));
+        log("t", TOPIC, 0, 0, 1);
+        assertThat(plan().image().topics().all()).isEmpty();
+
+        log("again", TOPIC, 0, 2, 2);
+
+        assertThat(plan().image().topics().all()).extracting(TopicImage::name).containsExactly("again");
+        assertThat(plan().discrepancies()).containsOnlyKeys(LogDiscrepancy.UNDELETED);
+    }
+
+    @Test
+    void aBrokerThatHasMissedAPurgeBringsNoTopicBack() throws Exception {
+        images.put(1, STALE.replay(Events.topicKept(TOPIC, 1)).replay(Events.record()
+                .setTopicPurged(TopicPurged.newBuilder().setTopicId(UuidValues.of(TOPIC))).build()));
+        log("t", TOPIC, 0, 0, 2);
+
+        assertThat(plan().image().topics().all()).isEmpty();
+    }
+
+    @Test
     void aLogCreatesABoundedNumberOfPartitions() throws Exception {
         log("new", OTHER, TopicReconciliation.MAX_MISSING_PARTITIONS + 1, 0, 1);
 
@@ -172,7 +211,7 @@ class RecoveryPlanTest {
 
     private void log(String topic, Uuid id, int partition, int epoch, int... brokers) {
         for (int each : brokers)
-            logsOf(each).add(new StoredLog(new TopicIdPartition(id, partition, topic), epoch, 10, epoch, -1));
+            logsOf(each).add(new StoredLog(new TopicIdPartition(id, partition, topic), epoch, 10, epoch, -1, false));
     }
 
     private List<StoredLog> logsOf(int broker) {

@@ -26,9 +26,10 @@ import org.apache.kafka.common.TopicPartition;
  * @param lastEpoch the leader epoch of the last record; -1 if there is none
  * @param highestEpoch the highest leader epoch that the log has seen, with or without records
  * @param highestProducerId the highest one among the last batches; -1 if there is none
+ * @param isKept whether the broker has seen the deletion of its topic; the name may be truncated then
  */
 public record StoredLog(TopicIdPartition id, int lastEpoch, long endOffset, int highestEpoch,
-        long highestProducerId) {
+        long highestProducerId, boolean isKept) {
     public static final Comparator<StoredLog> BY_LENGTH = Comparator.comparingInt(StoredLog::lastEpoch)
             .thenComparingLong(StoredLog::endOffset);
 
@@ -46,14 +47,17 @@ public record StoredLog(TopicIdPartition id, int lastEpoch, long endOffset, int 
         for (String name : disk.list(logDirectory).stream().filter(Disk.Entry::isDirectory)
                 .map(Disk.Entry::name)
                 .sorted().toList()) {
-            TopicPartition partition = PartitionDirectoryView.partitionOf(name);
-            if (partition == null || name.equals(LogDirectoryLoader.METADATA_DIRECTORY))
+            PartitionDirectoryName parsed = PartitionDirectoryName.parse(name);
+            if (parsed == null || name.equals(LogDirectoryLoader.METADATA_DIRECTORY))
+                continue;
+            boolean isKept = parsed.role() == PartitionDirectoryName.Role.KEPT;
+            if (!isKept && parsed.role() != PartitionDirectoryName.Role.LOG)
                 continue;
             try {
                 PartitionMetadata topic = PartitionMetadata.read(disk, logDirectory.resolve(name));
                 if (topic != null) // a log gets its topic id before its first record
                     logs.add(read(disk, logDirectory.resolve(name),
-                            new TopicIdPartition(topic.topicId(), partition), window));
+                            new TopicIdPartition(topic.topicId(), parsed.topicPartition()), isKept, window));
             } catch (CorruptStateFileException e) {
                 problems.accept("The log of " + name + " cannot be identified: " + e.getMessage() + ".");
             }
@@ -61,7 +65,7 @@ public record StoredLog(TopicIdPartition id, int lastEpoch, long endOffset, int 
         return logs;
     }
 
-    private static StoredLog read(Disk disk, Path log, TopicIdPartition id, ByteBuffer window)
+    private static StoredLog read(Disk disk, Path log, TopicIdPartition id, boolean isKept, ByteBuffer window)
             throws IOException {
         NavigableMap<Long, Path> segments = KafkaLogs.segments(disk, log);
         long endOffset = segments.isEmpty() ? 0 : segments.lastKey();
@@ -80,8 +84,7 @@ public record StoredLog(TopicIdPartition id, int lastEpoch, long endOffset, int 
                     break;
             }
         }
-        return new StoredLog(id, lastEpoch, endOffset, Math.max(lastEpoch, checkpointedEpoch(disk, log)),
-                producerId);
+        return new StoredLog(id, lastEpoch, endOffset, Math.max(lastEpoch, checkpointedEpoch(disk, log)), producerId, isKept);
     }
 
     /** Leaves the scanner at the start if the index does not match the segment, as after a power failure. */

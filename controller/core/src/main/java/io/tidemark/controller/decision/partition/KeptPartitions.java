@@ -38,9 +38,7 @@ public final class KeptPartitions {
      * @param image in which the topic has just been undeleted
      */
     public static List<MetadataRecord> elect(ClusterImage image, KeptTopic kept, DecisionContext context) {
-        int epoch = kept.event().getSuspicionsList().stream()
-                .mapToInt(KeptReplicasSuspected::getMinLeaderEpoch)
-                .reduce(kept.leaderEpoch() + 1, Math::max);
+        int epoch = kept.leaderEpoch() + 1;
         List<MetadataRecord> records = new ArrayList<>();
         for (int number = 0; number < kept.topic().partitions().size(); number++)
             withoutSuspects(kept, number).newLeaderEpoch(epoch).toRecord().ifPresent(records::add);
@@ -72,6 +70,8 @@ public final class KeptPartitions {
 
     /** Returns the replica whose log is compared with the others if none is known to have all records. */
     private static int lastKnownLeader(PartitionImage was, Set<Integer> lost) {
+        if (was.isLastLeaderUnknown())
+            return PartitionImage.UNKNOWN_LEADER;
         return IntStream.concat(IntStream.of(was.leader(), was.lastKnownLeader()), was.replicas().stream())
                 .filter(id -> id != PartitionImage.NO_LEADER && was.isLeaderCandidate(id)
                         && !lost.contains(id))

@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
@@ -74,6 +75,8 @@ public final class TopicPurges implements Sweep {
     }
 
     private static List<MetadataRecord> due(ClusterImage image, long agreedMs, DecisionContext context) {
+        if (QuorumRecovery.isUnconfirmed(image)) // a topic may have been undeleted since
+            return List.of();
         DynamicBrokerConfig settings = settings(image, context.config());
         long retentionMs = settings.currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS);
         int maxCount = settings.currentValue(ReplicationKeys.DELETED_TOPIC_MAX_COUNT);

@@ -175,6 +175,13 @@ class ChangeDeletedTopicTest {
     }
 
     @Test
+    void nothingIsPurgedWhileARecoveryIsUnconfirmed() {
+        image = ClusterImage.EMPTY.replay(Events.recovered(1), 1).after().replay(Events.topic(id, "orders")).replay(Events.topicKept(id, 1));
+        run(new TopicPurges(Long.MAX_VALUE));
+        assertThat(image.deletions().isKept(id)).isTrue();
+    }
+
+    @Test
     void theOldestTopicsMakeRoomForFurtherOnes() {
         setForAll("deleted.topic.max.count", 2);
         image = ClusterImages

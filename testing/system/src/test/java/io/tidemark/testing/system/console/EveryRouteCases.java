@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class EveryRouteCases extends PageCases {
     /** Forms that ask nothing of the cluster, and lists that have only what the user may see. */
     private static final Set<String> OPEN_PAGES = Set.of("topics", "groups", "schemas", "topic-create",
-            "topics-deleted", "topic-undelete", "topic-purge",
+            "topics-deleted",
             "user-add", "user-password", "user-remove", "acl-add", "acl-remove", "quota-set", "quota-remove");
 
     @Test
@@ -37,6 +37,8 @@ class EveryRouteCases extends PageCases {
             if (route.method().equals("GET") && OPEN_PAGES.contains(route.path()))
                 all.assertThat(response.body()).as("%s", route).doesNotContain(">" + name + "</a>",
                         "has failed");
+            else if (route.method().equals("GET") && route.path().matches("topic-(undelete|purge)"))
+                all.assertThat(response.body()).as("%s", route).contains("There is no deleted topic");
             else
                 all.assertThat(response.statusCode())
                         .as("%s: %s", route, response.body().replaceFirst("(?s).*<main", "")).isEqualTo(403);

@@ -214,6 +214,17 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
         queryEach(each -> (_, step) -> each.with(step.committed()), done);
     }
 
+    /** The result of the coordinator that leads a partition in a leader epoch. */
+    public record EpochResult<T>(TopicIdPartition partition, int leaderEpoch, T value) {}
+
+    /** As {@link #queryAll}, for a caller that must know which coordinators have responded. */
+    public <T> void queryWithEpochs(Query<M, S, R, T> question, QueryCallback<EpochResult<T>> done) {
+        queryEach(each -> (machine, step) -> {
+            CommittedState<S> own = each.with(step.committed());
+            return new EpochResult<>(own.partition(), own.leaderEpoch(), question.run(machine, step));
+        }, done);
+    }
+
     private <T> void queryEach(Function<Coordinator<M, S, R>, Query<M, S, R, T>> question,
             QueryCallback<T> done) {
         AtomicReference<Errors> error = new AtomicReference<>(Errors.NONE);

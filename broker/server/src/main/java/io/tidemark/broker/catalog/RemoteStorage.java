@@ -14,6 +14,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.objectstore.LazyStore;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.RemoteStorageKeys;
 import io.tidemark.replication.objectstore.RemoteStorageUrl;

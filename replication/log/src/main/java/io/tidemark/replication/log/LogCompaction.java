@@ -95,7 +95,7 @@ public final class LogCompaction {
     }
 
     private @Nullable DirtyPart search(long nowMs) throws IOException {
-        if (!settings().isOn() || segments.isPinned() || pausedUntilMs > nowMs)
+        if (!settings().isOn() || segments.isPinned() || offsets.pin() != null || pausedUntilMs > nowMs)
             return null;
         appender.rollIfAged(nowMs);
         if (integrity.hasLostStart())

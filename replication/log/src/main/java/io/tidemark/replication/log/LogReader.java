@@ -69,11 +69,22 @@ final class LogReader {
 
     /** As {@link PartitionLog#read}. */
     LogRead read(long offset, long upTo, int maxBytes, boolean atLeastOneBatch, Reader newReader) {
+        return read(offsets.logStartOffset(), offset, upTo, maxBytes, atLeastOneBatch, newReader);
+    }
+
+    /** As {@link LogPin#read}. */
+    LogRead readRetained(long offset, long upTo, int maxBytes) {
+        return read(Math.min(segments.first().baseOffset(), offsets.logStartOffset()), offset, upTo, maxBytes,
+                true, Reader.PIPELINING);
+    }
+
+    private LogRead read(long start, long offset, long upTo, int maxBytes, boolean atLeastOneBatch,
+            Reader newReader) {
         if (availability.isHeld() && newReader != Reader.CHECKING)
             return Nothing.AT_END;
         availability.checkOnline();
         long end = offsets.logEndOffset();
-        if (offset < offsets.logStartOffset() || offset > end)
+        if (offset < start || offset > end)
             return new OutOfRange(offsets.logStartOffset(), end);
         long bound = Math.min(upTo, end);
         if (offset >= bound)

@@ -216,6 +216,9 @@ final class LogRetention {
         if (segments.isPinned())
             return 0;
         long bound = Math.min(offsets.highWatermark(), durableUpTo());
+        LogPin pin = offsets.pin();
+        if (pin != null)
+            bound = Math.min(bound, pin.keepFrom());
         int n = 0;
         while (n < closed() && segments.get(n + 1).baseOffset() <= bound) n++;
         return n;

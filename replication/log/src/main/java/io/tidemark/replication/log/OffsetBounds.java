@@ -2,6 +2,7 @@ package io.tidemark.replication.log;
 
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The offsets that divide a log. They advance with appends, replication, flushes and deletions; only a truncation or a
@@ -15,6 +16,7 @@ final class OffsetBounds {
     private volatile long recoveryPoint;
     private volatile long cleanedUpTo;
     private long decidedUpTo;
+    private @Nullable LogPin pin;
 
     /** An I/O thread raises it; meanwhile the log's thread may have restarted the log at a later offset. */
     private final AtomicLong durableLogStart = new AtomicLong();
@@ -58,6 +60,18 @@ final class OffsetBounds {
     /** The offset below which all transactions have ended, with markers that are synced to disk. */
     long decidedUpTo() {
         return decidedUpTo;
+    }
+
+    /** The pin that is held, if any. Only for the log's thread. */
+    @Nullable
+    LogPin pin() {
+        if (pin != null && !pin.isHeld())
+            pin = null;
+        return pin;
+    }
+
+    void setPin(LogPin next) {
+        pin = next;
     }
 
     /** Whether all written records are synced to disk. */

@@ -20,7 +20,7 @@ public record ProduceResult(Errors error, @Nullable String message, long baseOff
     /** The result of a request to a mirrored partition. Clients fail the batch with this message. */
     public static final ProduceResult READ_ONLY = failed(Errors.POLICY_VIOLATION,
             "The topic is read-only while it is mirrored from another cluster. Write to that cluster, or run"
-                    + " 'tidemark mirror promote'.");
+                    + " 'tidemark mirror promote'. If it comes from a backup, let its restore finish.");
 
     static ProduceResult failed(Errors error, @Nullable String message) {
         return new ProduceResult(error, message, -1, -1, -1, -1);

@@ -113,6 +113,11 @@ public final class Partition {
         return jobs.isLogHeld();
     }
 
+    /** Whether a write to its disk hangs, so that using the log would block the shard. */
+    public boolean isDiskBlocked() {
+        return local.writes().isBlocked();
+    }
+
     /** The counts of its topic on this shard. */
     public TopicTraffic traffic() {
         return traffic.topic();

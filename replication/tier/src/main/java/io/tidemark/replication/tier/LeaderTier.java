@@ -5,6 +5,7 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.log.LogPin;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.LogRestoration.Expected;
 import io.tidemark.replication.log.PartitionLog;
@@ -434,7 +435,7 @@ public final class LeaderTier {
 
     /** Takes the next step of a compaction or waits for the limit of its rate; returns false if none is due. */
     private boolean compact(RemoteLog known) {
-        if (!cleaner.hasWork(known, replica.log().config()))
+        if (!cleaner.hasWork(known, replica.log().config(), !LogPin.isPinned(replica.log())))
             return false;
         long waitMs = shared.copies().waitMs(shared.clock().monotonicNanos());
         if (waitMs > 0)

@@ -36,13 +36,13 @@ final class RemoteCleaner {
     }
 
     /** Returns whether a compaction runs; begins one if it is due and no other one runs on the node. */
-    boolean hasWork(RemoteLog log, LogConfig config) {
+    boolean hasWork(RemoteLog log, LogConfig config, boolean mayBegin) {
         long nowMs = shared.clock().agreedMs();
         boolean isAllowed = config.compaction().isOn() && config.tiering().isCopying()
                 && nowMs >= pausedUntilMs;
         if (running != null && (running.isDone() || !isAllowed))
             abort();
-        if (running == null && isAllowed)
+        if (running == null && isAllowed && mayBegin)
             begin(log, config, nowMs);
         return running != null;
     }

@@ -69,6 +69,12 @@ public final class OffsetCommits {
         commit(request, mayCommit(request, step), Origin.MIRROR, step::append, callback, step);
     }
 
+    /** As {@link #copy}, for the offsets of a restore point. The group may have members, which read other topics. */
+    public void restore(OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> callback,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        commit(request, checkGroupId(request, step), Origin.MIRROR, step::append, callback, step);
+    }
+
     /**
      * As {@link #commit}, within a producer's transaction: the offsets take effect once it commits. A member of the
      * group may commit until the next generation begins; a request without member information is always accepted.

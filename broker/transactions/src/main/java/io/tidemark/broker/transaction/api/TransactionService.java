@@ -6,6 +6,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.transaction.TransactionKeys;
+import io.tidemark.broker.transaction.coordinator.CommitPauses;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import io.tidemark.broker.transaction.partition.MarkerAppends;
 import io.tidemark.broker.transaction.partition.MarkerSender;
@@ -54,6 +55,10 @@ public final class TransactionService implements BrokerService {
         if (delta.mirrorsChanged())
             producerIds.skipBelow(
                     Era.firstProducerId(Era.ofProducerId(delta.after().producerIds().nextProducerId())));
+    }
+
+    public CommitPauses commitPauses() {
+        return transactions.commitPauses();
     }
 
     /** Returns the verifier of transactional batches. */

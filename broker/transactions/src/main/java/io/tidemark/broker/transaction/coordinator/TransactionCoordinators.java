@@ -117,8 +117,12 @@ public final class TransactionCoordinators {
     /** Commits or aborts a transaction. */
     public void end(EndTxnRequestData request, short version, Consumer<EndTxnResponseData> callback) {
         withId((freshId, then) -> runtime.submit(request.transactionalId(),
-                (machine, step, result) -> machine.endTxnRequests().end(request,
-                        version >= FIRST_WITH_EPOCH_BUMP, freshId, step, result),
+                (machine, step, result) -> {
+                    if (!request.committed()
+                            || !machine.commitPause().defers(() -> end(request, version, callback)))
+                        machine.endTxnRequests().end(request,
+                                version >= FIRST_WITH_EPOCH_BUMP, freshId, step, result);
+                },
                 error -> Optional.of(new EndTxnResponseData().setErrorCode(error.code())), then),
                 () -> new EndTxnResponseData().setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code()),
                 callback);
@@ -155,6 +159,11 @@ public final class TransactionCoordinators {
     }
 
     // ---- requests of operators
+
+    /** Returns the means by which a backup finds a moment without a partial commit. */
+    public CommitPauses commitPauses() {
+        return new CommitPauses(runtime);
+    }
 
     /** Describes the transaction of a transactional id. */
     public void describe(String transactionalId,

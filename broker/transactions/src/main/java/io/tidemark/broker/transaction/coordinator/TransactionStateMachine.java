@@ -13,6 +13,7 @@ final class TransactionStateMachine implements StateMachine<TransactionsState, T
     private final EndTxnRequests endTxnRequests;
     private final InitProducerIdRequests initProducerIdRequests;
     private final TransactionPartitions partitions = new TransactionPartitions();
+    private final CommitPause commitPause = new CommitPause();
     private final RecordExpiry<TransactionsState, TransactionRecord> expiry;
 
     TransactionStateMachine(TransactionSettings settings, int leaderEpoch, MarkerDispatcher dispatcher,
@@ -37,6 +38,10 @@ final class TransactionStateMachine implements StateMachine<TransactionsState, T
         return endTxnRequests;
     }
 
+    CommitPause commitPause() {
+        return commitPause;
+    }
+
     TransactionCompletion completion() {
         return completion;
     }
@@ -50,13 +55,14 @@ final class TransactionStateMachine implements StateMachine<TransactionsState, T
     @Override
     public void onTimer(Object name, CoordinatorStep<TransactionsState, TransactionRecord> step) {
         if (!completion.onTimer(name, step) && !partitions.onTimer(name, step)
-                && !expiry.onTimer(name, step))
+                && !expiry.onTimer(name, step) && !commitPause.onTimer(name))
             throw new IllegalStateException("Unknown transaction timer: " + name);
     }
 
-    /** Only {@link TransactionPartitions} holds requests; all others wait for appends, which have failed before. */
+    /** Only these two hold requests; all others wait for appends, which have failed before. */
     @Override
     public void end(Errors why) {
         partitions.end(why);
+        commitPause.end();
     }
 }

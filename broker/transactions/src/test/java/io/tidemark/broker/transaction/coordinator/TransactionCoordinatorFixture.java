@@ -155,6 +155,10 @@ final class TransactionCoordinatorFixture {
                 markers.end(), outcome, step));
     }
 
+    CommitPause commitPause() {
+        return machine.commitPause();
+    }
+
     StoredTransaction stored() {
         return Objects.requireNonNull(log.committed().of(ID));
     }

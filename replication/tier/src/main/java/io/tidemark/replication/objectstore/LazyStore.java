@@ -1,6 +1,5 @@
-package io.tidemark.broker.catalog;
+package io.tidemark.replication.objectstore;
 
-import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -14,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  * Opens a store when it is used first, and again later if that fails: a node must start while its remote storage is away.
  * Thread-safe.
  */
-final class LazyStore implements ObjectStore {
+public final class LazyStore implements ObjectStore {
     /** Opens the store; may block. */
-    interface Opener {
+    public interface Opener {
         ObjectStore open() throws IOException;
     }
 
     private final Opener opener;
     private final AtomicReference<@Nullable ObjectStore> opened = new AtomicReference<>();
 
-    LazyStore(Opener opener) {
+    public LazyStore(Opener opener) {
         this.opener = opener;
     }
 

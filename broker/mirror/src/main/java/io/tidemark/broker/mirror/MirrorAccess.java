@@ -82,7 +82,7 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
             case DELETE -> Stream.of("delete");
             case ADJUST -> change.getAdjust().getPartitionsList().stream()
                     .map(each -> "adjust " + name(each.getTopicId(), topics) + adjustment(each));
-            case APPLY, CHANGE_NOT_SET -> Stream.of("an unsupported change");
+            case APPLY, BACKUP, CHANGE_NOT_SET -> Stream.of("an unsupported change");
         };
     }
 

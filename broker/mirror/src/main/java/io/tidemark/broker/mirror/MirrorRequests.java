@@ -90,6 +90,8 @@ final class MirrorRequests {
     }
 
     private static Optional<Refusal> refuseChange(MirrorChange change) {
+        if (change.hasBackup())
+            return Optional.of(new Refusal(Errors.INVALID_REQUEST, "Only brokers may change a backup."));
         if (change.hasApply())
             return Optional
                     .of(new Refusal(Errors.INVALID_REQUEST, "Only brokers may apply a source's metadata."));

@@ -37,7 +37,7 @@ public record NodeStatusBody(NodeStatusResponse response) implements ApiMessage 
         out.writeByteArray(response.toByteArray());
     }
 
-    /** Not supported: only nodes use this class, and they do not receive this response. */
+    /** Not supported: see {@link NodeStatusQuery#decodeResponse}. */
     @Override
     public void read(Readable in, short version) {
         throw new UnsupportedOperationException("NodeStatusResponse.parseFrom reads it");

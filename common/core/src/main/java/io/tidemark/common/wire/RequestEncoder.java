@@ -1,6 +1,7 @@
 package io.tidemark.common.wire;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.tidemark.common.status.NodeStatusApi;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -30,7 +31,8 @@ public final class RequestEncoder {
     /** As {@link #encode(short, int, String, ApiMessage)}, in the version that {@code header} contains. */
     public OutgoingFrame encode(RequestHeaderData header, ApiMessage body) {
         short version = header.requestApiVersion();
-        short headerVersion = ApiKeys.forId(body.apiKey()).requestHeaderVersion(version);
+        short headerVersion = body instanceof NodeStatusQuery ? NodeStatusApi.REQUEST_HEADER_VERSION
+                : ApiKeys.forId(body.apiKey()).requestHeaderVersion(version);
         return FrameEncoder.encode(header, headerVersion, body, version, allocator::ioBuffer);
     }
 }

@@ -23,7 +23,9 @@ import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.DeadPeerDetection;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.wire.MalformedFrame;
+import io.tidemark.common.wire.NodeStatusQuery;
 import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.RequestEncoder;
 import io.tidemark.common.wire.ResponseDecoder;
@@ -220,9 +222,10 @@ public final class BrokerLink implements RequestLink {
         if (open == null || isClosed)
             return;
         int correlationId = ++lastCorrelationId;
-        ApiKeys key = ApiKeys.forId(request.apiKey());
+        short key = request.apiKey();
         pending.add(new Pending(correlationId,
-                answer -> response.accept(DECODER.decode(key, version, answer).body())));
+                answer -> response.accept(key == NodeStatusApi.KEY ? NodeStatusQuery.decodeResponse(answer)
+                        : DECODER.decode(ApiKeys.forId(key), version, answer).body())));
         OutgoingFrame frame = encoder.encode(version, correlationId, security.profile().clientId(), request);
         for (SendPart part : frame.parts())
             open.write(((SendPart.Bytes) part).buffer(), open.voidPromise());

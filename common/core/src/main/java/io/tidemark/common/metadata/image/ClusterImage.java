@@ -1,5 +1,6 @@
 package io.tidemark.common.metadata.image;
 
+import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.metadata.record.ClusterFormed;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -14,6 +15,7 @@ import java.util.List;
  *
  * @param endOffset the offset after the last entry that was replayed; 0 for {@link #EMPTY}
  * @param formed the event that formed the cluster; the default instance before it
+ * @param backup the newest restore point, and the attempts at the next one
  * @param brokers the registered brokers
  * @param topics the topics and their partitions
  * @param configs the configs that were set at run time
@@ -25,12 +27,14 @@ import java.util.List;
  * @param mirrors the mirrors and their topics
  * @param unknownRecords records of kinds that this node does not know
  */
-public record ClusterImage(long endOffset, ClusterFormed formed, BrokersImage brokers, TopicsImage topics,
+public record ClusterImage(long endOffset, ClusterFormed formed, BackupChanged backup, BrokersImage brokers,
+        TopicsImage topics,
         ConfigsImage configs, QuotasImage quotas, AccessImage access, FeaturesImage features,
         ProducerIdsImage producerIds, QuorumImage quorum, MirrorsImage mirrors,
         UnknownRecords unknownRecords) {
     /** The image before the first record. */
     public static final ClusterImage EMPTY = new ClusterImage(0, ClusterFormed.getDefaultInstance(),
+            BackupChanged.getDefaultInstance(),
             BrokersImage.EMPTY, TopicsImage.EMPTY, ConfigsImage.EMPTY, QuotasImage.EMPTY, AccessImage.EMPTY,
             FeaturesImage.EMPTY, ProducerIdsImage.EMPTY, QuorumImage.EMPTY, MirrorsImage.EMPTY,
             UnknownRecords.NONE);

@@ -2,6 +2,7 @@ package io.tidemark.common.metadata.image;
 
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.AclRemoved;
+import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.metadata.record.BrokerFenced;
 import io.tidemark.common.metadata.record.BrokerInControlledShutdown;
 import io.tidemark.common.metadata.record.BrokerLogDirectoriesChanged;
@@ -47,6 +48,7 @@ public final class ImageReplay {
     private final TopicsReplay topics;
     private final ChangedKeys changed = new ChangedKeys();
     private ClusterFormed formed;
+    private BackupChanged backup;
     private BrokersImage brokers;
     private ConfigsImage configs;
     private QuotasImage quotas;
@@ -70,6 +72,7 @@ public final class ImageReplay {
         this.brokers = brokers;
         topics = new TopicsReplay(before.topics());
         formed = before.formed();
+        backup = before.backup();
         configs = before.configs();
         quotas = before.quotas();
         access = before.access();
@@ -122,7 +125,8 @@ public final class ImageReplay {
         if (sequenceAtEnd != UNCHANGED)
             quorum = quorum.withNextSequence(sequenceAtEnd);
         TopicsReplay.Finished finished = topics.finished();
-        ClusterImage after = new ClusterImage(endOffset, formed, brokers, finished.image(), configs, quotas,
+        ClusterImage after = new ClusterImage(endOffset, formed, backup, brokers, finished.image(), configs,
+                quotas,
                 access, features, producerIds, quorum, mirrors, unknown);
         return new ClusterDelta(before, after, finished.deltas(), changed);
     }
@@ -153,6 +157,7 @@ public final class ImageReplay {
             case VOTER_ADDED, VOTER_REMOVED -> voter(record);
             case MIRROR_CHANGED, MIRROR_REMOVED, MIRRORED_TOPIC_CHANGED, MOVED_TOPIC_CHANGED ->
                 mirror(record);
+            case BACKUP_CHANGED -> backup = record.getBackupChanged();
             case EVENT_NOT_SET -> keep(record);
             case NO_OP -> nothingButTheOffsetMoves();
             case SNAPSHOT_HEADER, SNAPSHOT_FOOTER -> throw endOfSnapshot();

@@ -1,5 +1,6 @@
 package io.tidemark.common.metadata.image;
 
+import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.SnapshotFooter;
@@ -66,6 +67,8 @@ public final class ImageWriter implements Iterator<MetadataRecord> {
         add(image.mirrors().all(), each -> record().setMirrorChanged(each));
         add(image.mirrors().byTopicId().values(), each -> record().setMirroredTopicChanged(each));
         add(image.mirrors().movedEvents(), each -> record().setMovedTopicChanged(each));
+        if (!image.backup().equals(BackupChanged.getDefaultInstance()))
+            add(List.of(image.backup()), each -> record().setBackupChanged(each));
     }
 
     private <T> void add(Collection<T> values, Function<T, MetadataRecord.Builder> toRecord) {

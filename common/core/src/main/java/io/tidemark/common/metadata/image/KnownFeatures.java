@@ -20,6 +20,9 @@ public final class KnownFeatures {
     /** The level of {@link #METADATA_VERSION} from which there are mirrors. */
     public static final int WITH_MIRRORS = 3;
 
+    /** The level of {@link #METADATA_VERSION} from which there are restore points and restores. */
+    public static final int WITH_BACKUPS = 4;
+
     /** The level of {@link #METADATA_VERSION} from which deleted topics are kept until they are purged. */
     public static final int WITH_DELETED_TOPICS = 4;
 

@@ -64,6 +64,17 @@ public record MirrorsImage(TreePMap<String, MirrorChanged> byName,
         return state != null && !state.getPromoted();
     }
 
+    /** Whether a topic is read-only until its restore from a backup has finished. */
+    public boolean isBeingRestored(Uuid topicId) {
+        MirroredTopicChanged state = topic(topicId);
+        return state != null && !state.getPromoted() && state.getMirror().isEmpty();
+    }
+
+    /** The states of all such topics. */
+    public List<MirroredTopicChanged> beingRestored() {
+        return topicsOf("").stream().filter(each -> !each.getPromoted()).toList();
+    }
+
     MirrorsImage changed(MirrorChanged event) {
         if (event.getName().isEmpty())
             throw new IllegalArgumentException("a mirror has no name");
@@ -82,7 +93,8 @@ public record MirrorsImage(TreePMap<String, MirrorChanged> byName,
 
     MirrorsImage changed(MirroredTopicChanged event) {
         Uuid id = UuidValues.toUuid(event.getTopicId());
-        if (event.getMirror().isEmpty() ? !event.getPromoted() : !byName.containsKey(event.getMirror()))
+        if (event.getMirror().isEmpty() ? !event.getPromoted() && event.getRestorePoint().isEmpty()
+                : !byName.containsKey(event.getMirror()))
             throw new ContradictingRecord("topic " + id + " would be copied by a mirror that does not exist");
         return new MirrorsImage(byName, byTopicId.plus(id, event), movedByMirror);
     }

@@ -45,7 +45,7 @@ public record QuotaEntity(List<Part> parts) implements Comparable<QuotaEntity> {
         }
     }
 
-    static QuotaEntity of(List<QuotaEntityPart> parts) {
+    public static QuotaEntity of(List<QuotaEntityPart> parts) {
         List<Part> converted = new ArrayList<>(parts.size());
         for (QuotaEntityPart part : parts)
             converted.add(new Part(part.getType(), part.hasName() ? part.getName() : null));

@@ -57,6 +57,7 @@ public final class EventFormatter {
             case MIRROR_CHANGED -> MirrorEventFormatter.mirror(record.getMirrorChanged());
             case MIRROR_REMOVED -> "mirror " + record.getMirrorRemoved().getName() + " was removed";
             case MOVED_TOPIC_CHANGED -> MirrorEventFormatter.moved(record.getMovedTopicChanged());
+            case BACKUP_CHANGED -> BackupEventFormatter.state(record.getBackupChanged());
             case MIRRORED_TOPIC_CHANGED ->
                 topic(record.getMirroredTopicChanged().getTopicId(), before) + " is "
                         + MirrorEventFormatter.state(record.getMirroredTopicChanged());

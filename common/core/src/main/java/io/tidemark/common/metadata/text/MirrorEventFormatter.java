@@ -20,11 +20,18 @@ public final class MirrorEventFormatter {
     public static String state(MirroredTopicChanged event) {
         return "%s %s, era %d, id at the source %s%s%s".formatted(
                 event.getPromoted() ? "promoted from" : "read-only in",
-                event.getMirror().isEmpty() ? "a deleted mirror" : "mirror " + event.getMirror(),
+                origin(event),
                 event.getEra(), UuidValues.toUuid(event.getSourceTopicId()),
                 event.getTombstoneHorizonMs() > 0 ? ", counts as compacted" : "",
                 event.getBoundsList().stream().map(each -> bounds(each.getPartition(), each))
                         .collect(Collectors.joining()));
+    }
+
+    private static String origin(MirroredTopicChanged event) {
+        if (!event.getMirror().isEmpty())
+            return "mirror " + event.getMirror();
+        return event.getRestorePoint().isEmpty() ? "a deleted mirror"
+                : "the restore of " + event.getRestorePoint();
     }
 
     public static String moved(MovedTopicChanged event) {

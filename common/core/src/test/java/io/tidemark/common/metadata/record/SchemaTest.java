@@ -42,7 +42,8 @@ class SchemaTest {
             70 mirror_changed
             71 mirror_removed
             72 mirrored_topic_changed
-            73 moved_topic_changed""";
+            73 moved_topic_changed
+            80 backup_changed""";
 
     @Test
     void theNumberOfAKindStaysForEver() {

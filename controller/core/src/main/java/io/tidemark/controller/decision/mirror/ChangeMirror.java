@@ -47,6 +47,8 @@ public final class ChangeMirror {
     public static ControllerResult<MirrorResponse> decide(ClusterImage image, String name,
             MirrorChange change,
             DecisionContext context) {
+        if (change.hasBackup())
+            return ChangeBackup.decide(image, change.getBackup(), context);
         ChangeMirror decision = new ChangeMirror(image, context);
         return MirrorRules.refuseLevel(image).or(() -> MirrorRules.refuseName(name))
                 .or(() -> decision.change(name, change))
@@ -72,7 +74,8 @@ public final class ChangeMirror {
                 ofExisting(name, mirror -> refuseIdle(mirror).or(() -> apply(mirror, change.getApply())));
             case RECOPY -> ofExisting(name, mirror -> refuseIdle(mirror)
                     .or(() -> new TopicTransitions(batch, name).recopy(change.getRecopy())));
-            case CHANGE_NOT_SET -> invalid("The controller does not support this change: upgrade all nodes.");
+            case BACKUP, CHANGE_NOT_SET ->
+                invalid("The controller does not support this change: upgrade all nodes.");
         };
     }
 

@@ -220,7 +220,7 @@ final class TopicTransitions {
                 + ": check its status, and try again."));
     }
 
-    private static <T> Optional<Refusal> untilRefused(List<T> items, Function<T, Optional<Refusal>> change) {
+    static <T> Optional<Refusal> untilRefused(List<T> items, Function<T, Optional<Refusal>> change) {
         for (T each : items) {
             Optional<Refusal> refusal = change.apply(each);
             if (refusal.isPresent())

@@ -38,6 +38,7 @@
     <module>broker/mirror</module>
     <module>broker/http</module>
     <module>broker/registry</module>
+    <module>broker/backup</module>
     <module>broker/search</module>
     <module>broker/console</module>
     <module>broker/server</module>

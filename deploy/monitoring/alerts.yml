@@ -258,3 +258,14 @@ groups:
         annotations:
           summary: "The mirror {{ $labels.mirror }} lacks topics, configs, offsets or ACLs of its source"
           description: "'tidemark mirror status {{ $labels.mirror }}' lists what is not copied, and why."
+
+  - name: tidemark-backup
+    rules:
+      - alert: TidemarkBackupLate
+        expr: min(tidemark_backup_age_seconds{job="tidemark"}) > 2 * max(tidemark_backup_interval_seconds{job="tidemark"} > 0) + 600
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cluster has completed no restore point for {{ $value | humanizeDuration }}"
+          description: "A restore would lose all that was written since. 'tidemark backup status' has the cause."

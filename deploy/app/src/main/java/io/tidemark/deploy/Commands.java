@@ -1,6 +1,7 @@
 package io.tidemark.deploy;
 
 import io.tidemark.cli.acls.AclsCommand;
+import io.tidemark.cli.backup.BackupCommand;
 import io.tidemark.cli.balance.BalanceCommand;
 import io.tidemark.cli.brokers.BrokersCommand;
 import io.tidemark.cli.clients.ClientsCommand;
@@ -54,6 +55,7 @@ final class Commands {
         commands.put("records", RecordsCommand.class);
         commands.put("tier", TierCommand.class);
         commands.put("mirror", MirrorCommand.class);
+        commands.put("backup", BackupCommand.class);
         commands.put("produce", ProduceCommand.class);
         commands.put("consume", ConsumeCommand.class);
         commands.put("search", SearchCommand.class);

@@ -26,6 +26,7 @@ class CommandRulesTest {
 
     /** Commands that change something and have no {@code --dry-run}, each with the reason. */
     private static final Map<String, String> WITHOUT_DRY_RUN = Map.of( //
+            "tidemark backup create", "it changes neither records nor settings", //
             "tidemark log append", "writes to a directory that no node uses", //
             "tidemark topics delete", "it deletes nothing without --yes, and says what would be lost");
 

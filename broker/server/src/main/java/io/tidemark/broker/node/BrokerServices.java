@@ -8,6 +8,8 @@ import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.cluster.ClusterService;
 import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
+import io.tidemark.broker.backup.BackupService;
+import io.tidemark.broker.backup.point.CutSources;
 import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.group.api.GroupService;
@@ -79,6 +81,9 @@ final class BrokerServices {
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
         Collections.addAll(services, replicas, new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, faults), registry,
+                new BackupService(broker,
+                        new CutSources(groups.coordinators(), share.states(), transactions.commitPauses()),
+                        mirrors, context.environment().disk(), faults, heapBytes),
                 new HostedLogService(replicas.host(), context.images()),
                 new BackpressureService(replicas.host()),
                 new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),

@@ -2,6 +2,7 @@ package io.tidemark.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.tidemark.broker.access.GrantedRights;
 import io.tidemark.broker.access.OperationClient;
@@ -239,6 +240,26 @@ class EveryOperationAccessTest {
         }
         assertThat(audited).hasSize(5).asString().contains("mirror m", "source:9092")
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void aRestoreNeedsAlterAndIsAuditedOnceAndOnlyBrokersMaySendSteps() {
+        AccessRight alter = AccessRight.onCluster(AclOperation.ALTER);
+        NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
+        request.getBackupBuilder().getRestoreBuilder().setTopic("open");
+        assertThat(ask(request.build(), DESCRIBE).getMissingRight()).endsWith("may not Alter the cluster");
+        ask(request.build(), DESCRIBE, alter);
+        request.getBackupBuilder().setPoll(true);
+        ask(request.build(), DESCRIBE, alter);
+        assertThat(audited).singleElement().asString().contains("restore", "open");
+
+        request.getBackupBuilder().setPointStep(ByteString.EMPTY);
+        assertThat(ask(request.build(), DESCRIBE, alter).getMissingRight()).contains("ClusterAction");
+
+        request.getBackupBuilder().setStatus(true);
+        complete.getBackupBuilder().getStatusBuilder().setProblem(SECRET + "-0 has no leader");
+        assertThat(ask(request.build(), DESCRIBE).getBackup().getStatus().getProblem())
+                .isEqualTo(VisibleStatus.WITHHELD);
     }
 
     @Test

@@ -1,0 +1,166 @@
+package io.tidemark.broker.backup;
+
+import io.tidemark.broker.backup.job.BackupContext;
+import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.job.BrokerSteps;
+import io.tidemark.broker.backup.job.JobQueue;
+import io.tidemark.broker.backup.job.PointStep;
+import io.tidemark.broker.backup.job.RestoreStep;
+import io.tidemark.broker.backup.job.StepResult;
+import io.tidemark.broker.backup.point.CutSources;
+import io.tidemark.broker.backup.point.PointParticipant;
+import io.tidemark.broker.backup.point.PointSchedule;
+import io.tidemark.broker.backup.restore.PointSelection;
+import io.tidemark.broker.backup.restore.PointVerifier;
+import io.tidemark.broker.backup.restore.RestoreParticipant;
+import io.tidemark.broker.backup.restore.RestoreRun;
+import io.tidemark.broker.backup.store.BackupKeys;
+import io.tidemark.broker.backup.store.BlockWriter;
+import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.mirror.port.MirrorController;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metrics.MetricPage;
+import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.BackupRequest;
+import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.status.BackupStatus;
+import io.tidemark.replication.objectstore.ObjectStore;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * The jobs of a broker that has {@code backup.url}. Each kind has a queue and a thread of its own, so that none waits
+ * for another; idle threads end. Owned by the shard that applies the metadata, unless noted.
+ */
+final class BackupJobs {
+    private static final int SCHEDULE_CHECK_MS = 1_000;
+    private static final int TRANSFER_THREADS = 8;
+    private static final int MAX_QUEUED_TASKS = 256;
+    private static final int WINDOW_ONE_IN = 32;
+    private static final int MAX_WINDOW_BYTES = 32 << 20;
+    private static final int CLOSE_TIMEOUT_MS = 200;
+    private static final double MS_PER_SECOND = 1_000;
+
+    private final Shard shard;
+    private final BackupContext context;
+    private final PointSchedule schedule;
+    private final PointParticipant points;
+    private final RestoreParticipant restores;
+    private final BrokerSteps restoreSteps;
+    private final FaultHandler faults;
+    private final Map<BackupRequest.OperationCase, JobQueue> queues = new EnumMap<>(
+            BackupRequest.OperationCase.class);
+    private final List<BoundedPool> pools = new CopyOnWriteArrayList<>();
+    private volatile boolean isClosed;
+
+    BackupJobs(BrokerContext broker, CutSources sources, MirrorController controller, ObjectStore store,
+            FaultHandler faults, long heapBytes) {
+        this.faults = faults;
+        shard = broker.metadataShard();
+        context = new BackupContext(broker, controller, store, newPool("transfer", TRANSFER_THREADS),
+                Math.clamp(heapBytes / WINDOW_ONE_IN, 2 * BlockWriter.OBJECT_BYTES, MAX_WINDOW_BYTES));
+        schedule = new PointSchedule(context);
+        points = new PointParticipant(context, sources);
+        restores = new RestoreParticipant(context, sources.groups());
+        restoreSteps = new BrokerSteps(context);
+    }
+
+    private BoundedPool newPool(String name, int threads) {
+        BoundedPool pool = new BoundedPool("backup-" + name, threads, MAX_QUEUED_TASKS, faults);
+        pools.add(pool);
+        return pool;
+    }
+
+    private JobQueue queueOf(BackupRequest.OperationCase kind) {
+        return queues.computeIfAbsent(kind,
+                _ -> new JobQueue(shard, context.clock(), newPool(kind.name().toLowerCase(Locale.ROOT), 1)));
+    }
+
+    /** On any thread. */
+    void begin() {
+        if (context.setting(BackupKeys.BACKUP_INTERVAL_MS) > 0)
+            shard.execute(this::checkSchedule);
+    }
+
+    private void checkSchedule() {
+        if (isClosed)
+            return;
+        JobQueue queue = queueOf(BackupRequest.OperationCase.CREATE);
+        if (queue.running().isEmpty() && schedule.isDue())
+            queue.start(context.broker().randomness().nextLong(), job -> schedule.create(job, false));
+        shard.schedule(SCHEDULE_CHECK_MS, this::checkSchedule);
+    }
+
+    void handle(BackupRequest request, Consumer<BackupResponse> respond) {
+        if (request.hasStatus())
+            respond.accept(BackupResponse.newBuilder().setStatus(status()).build());
+        else
+            queueOf(request.getOperationCase()).handle(request, job -> run(request, job), respond);
+    }
+
+    /** On the thread of the job. */
+    private BackupResponse run(BackupRequest request, BackupJob job) throws IOException {
+        PointSelection selection = new PointSelection(context.catalog(), context.image());
+        return switch (request.getOperationCase()) {
+            case LIST -> selection.list(request.getList().getLimit(), context.newWindow());
+            case CREATE -> schedule.create(job, request.getCreate().getFull());
+            case VERIFY -> new PointVerifier(context.store(), selection.toVerify(request.getVerify()),
+                    context.newWindow(), job)
+                    .run(context.setting(BackupKeys.BACKUP_PASSPHRASE));
+            case RESTORE -> new RestoreRun(context, restoreSteps, request.getRestore(), job).run();
+            case POINT_STEP -> responseOf(points.run(PointStep.parseFrom(request.getPointStep()), job));
+            case RESTORE_STEP ->
+                responseOf(restores.run(RestoreStep.parseFrom(request.getRestoreStep()), job));
+            case STATUS, OPERATION_NOT_SET ->
+                throw new IOException("The broker does not support this request: upgrade all nodes.");
+        };
+    }
+
+    private static BackupResponse responseOf(StepResult result) {
+        return BackupResponse.newBuilder().setStepResult(result.toByteString()).build();
+    }
+
+    private BackupStatus status() {
+        ClusterImage image = context.image();
+        BackupStatus.Builder status = BackupStatus.newBuilder()
+                .setUrl(context.setting(BackupKeys.BACKUP_URL).orElseThrow().toString())
+                .setIntervalMs(context.setting(BackupKeys.BACKUP_INTERVAL_MS))
+                .setRetentionMs(context.setting(BackupKeys.BACKUP_RETENTION_MS))
+                .setStoresSecrets(context.setting(BackupKeys.BACKUP_PASSPHRASE).isPresent())
+                .setCoordinatorId(schedule.coordinatorId()).setProblem(schedule.problem())
+                .setRestoringTopicCount(image.mirrors().beingRestored().size());
+        if (image.backup().hasNewest())
+            status.setNewestPoint(PointName.of(image.backup().getNewest()).toString())
+                    .setNewestTimeMs(image.backup().getNewest().getTimeMs()).setNewestAgeMs(schedule.ageMs());
+        queueOf(BackupRequest.OperationCase.CREATE).running().ifPresent(status::setRunning);
+        return status.build();
+    }
+
+    /** On any thread. */
+    void addMetrics(MetricPage page) {
+        page.gauge("tidemark_backup_age_seconds", "The age of the cluster's newest complete restore point.")
+                .add((double) schedule.ageMs() / MS_PER_SECOND);
+        page.gauge("tidemark_backup_interval_seconds",
+                "The configured time between two restore points; 0 without a schedule.")
+                .add(context.setting(BackupKeys.BACKUP_INTERVAL_MS).doubleValue() / MS_PER_SECOND);
+        page.counter("tidemark_backup_failures_total", "Restore points that this broker has failed to make.")
+                .add(schedule.failures());
+    }
+
+    /** On the thread that runs the node. It does not wait for a store that hangs. */
+    void close() throws InterruptedException {
+        isClosed = true;
+        shard.dispatch(() -> queues.values().forEach(JobQueue::cancelAll), () -> {});
+        for (BoundedPool each : pools)
+            each.close(CLOSE_TIMEOUT_MS);
+        context.store().close();
+    }
+}

@@ -1,0 +1,100 @@
+package io.tidemark.broker.backup.job;
+
+import io.tidemark.broker.peer.Peers;
+import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.status.BackupRequest;
+import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.common.wire.NodeStatusQuery;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a step as a job on all unfenced brokers, this one included. Safe on any thread. */
+public final class BrokerSteps {
+    private static final int TIMEOUT_MS = 10_000;
+
+    private final BackupContext context;
+    private final Peers peers;
+
+    public BrokerSteps(BackupContext context) {
+        this.context = context;
+        peers = context.broker().peers().get();
+    }
+
+    public static List<Integer> unfencedBrokers(ClusterImage image) {
+        return image.brokers().all().stream().filter(each -> !each.isFenced()).map(BrokerImage::id).toList();
+    }
+
+    /** Returns the merged results of all brokers. If one fails, the others are cancelled. */
+    public StepResult run(BackupJob job, BackupRequest.Builder step) throws IOException {
+        step.setJobId(context.broker().randomness().nextLong());
+        Set<Integer> running = new TreeSet<>(unfencedBrokers(context.image()));
+        Map<Integer, Long> doneBytes = new HashMap<>();
+        StepResult.Builder merged = StepResult.newBuilder();
+        try {
+            for (; !running.isEmpty(); step.setPoll(true)) {
+                job.checkCancelled();
+                for (var each : send(running, step.build()).entrySet()) {
+                    BackupResponse response = checked(each.getKey(), BackupJob.await(each.getValue()));
+                    merged.mergeFrom(response.getStepResult());
+                    if (response.hasProgress())
+                        doneBytes.put(each.getKey(), response.getProgress().getDoneBytes());
+                    else
+                        running.remove(each.getKey());
+                }
+                job.advanceTo(doneBytes.values().stream().mapToLong(Long::longValue).sum());
+            }
+        } finally {
+            send(running, step.setPoll(true).setCancel(true).build());
+        }
+        return merged.build();
+    }
+
+    /** Starts a step without waiting for it. */
+    public void start(BackupRequest.Builder step) {
+        send(unfencedBrokers(context.image()),
+                step.setJobId(context.broker().randomness().nextLong()).build());
+    }
+
+    private Map<Integer, CompletableFuture<BackupResponse>> send(Collection<Integer> brokers,
+            BackupRequest request) {
+        NodeStatusQuery query = new NodeStatusQuery(
+                NodeStatusRequest.newBuilder().setBackup(request).build());
+        Map<Integer, CompletableFuture<BackupResponse>> responses = new TreeMap<>();
+        for (int broker : brokers) {
+            CompletableFuture<BackupResponse> response = new CompletableFuture<>();
+            responses.put(broker, response);
+            peers.send(broker, NodeStatusApi.VERSION, query, TIMEOUT_MS,
+                    message -> response.complete(unwrap(message)));
+        }
+        return responses;
+    }
+
+    private static BackupResponse unwrap(@Nullable ApiMessage message) {
+        if (!(message instanceof NodeStatusBody(NodeStatusResponse status)))
+            return JobQueue.failure(new TransientFailure("It has not responded."));
+        return status.hasBackup() ? status.getBackup()
+                : JobQueue
+                        .failure(new IOException("It has refused the request. " + status.getMissingRight()));
+    }
+
+    private static BackupResponse checked(int broker, BackupResponse response) throws IOException {
+        if (response.getError().isEmpty())
+            return response;
+        String message = "Broker " + broker + ": " + response.getError();
+        throw response.getRetriable() ? new TransientFailure(message) : new IOException(message);
+    }
+}

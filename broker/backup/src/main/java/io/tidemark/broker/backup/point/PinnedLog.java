@@ -1,0 +1,140 @@
+package io.tidemark.broker.backup.point;
+
+import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.job.LeaderAccess;
+import io.tidemark.broker.backup.job.TransientFailure;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.cold.ColdReader;
+import io.tidemark.replication.log.LogPin;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.pages.ReadPriority;
+import io.tidemark.replication.partition.LeaderTiering;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.record.LogRead;
+import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.FetchedPartition;
+import io.tidemark.replication.request.FoundEpochEnd;
+import io.tidemark.replication.request.PartitionFetch;
+import io.tidemark.replication.tier.RemoteLog;
+import io.tidemark.replication.tier.TierStatus;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+
+/** A log that this broker leads, with the pin that keeps it as it was at its mark. Safe on any thread. */
+record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
+    /** Also the size of the direct buffer that the JDK keeps for a thread that reads. */
+    private static final int READ_BYTES = 1 << 20;
+
+    /** All reads of a backup together get the turns of one consumer at a disk. */
+    private static final ColdReader LOCAL_READER = new ColdReader("backup", ReadPriority.BACKFILL, () -> {});
+    private static final FetchReader REMOTE_READER = new FetchReader.Consumer(false, true);
+
+    /** Returns the state of a leader's log, unless it is not known yet. On its shard. */
+    static Optional<CopiedLog.LogMark> markOf(Partition partition) {
+        OptionalInt epoch = LeaderAccess.servedEpoch(partition);
+        LeaderTiering tiering = partition.tiering();
+        if (epoch.isEmpty() || tiering == null || !partition.isHighWatermarkKnown()
+                || tiering.logStartOffset() < 0)
+            return Optional.empty();
+        TierStatus tier = tiering.status();
+        RemoteLog remote = tier == null ? null : tier.remote();
+        PartitionLog log = partition.log();
+        return Optional.of(new CopiedLog.LogMark(partition.id(), epoch.getAsInt(),
+                Math.min(tiering.logStartOffset(), log.highWatermark()), log.highWatermark(),
+                log.sizeInBytes() + (remote == null ? 0 : remote.sizeInBytes())));
+    }
+
+    /** Marks and pins a leader's log in one task. On its shard. */
+    static Optional<PinnedLog> of(Partition partition, LogPin pin) {
+        Optional<CopiedLog.LogMark> mark = markOf(partition);
+        if (mark.isPresent())
+            pin.attachTo(partition.log());
+        return mark.map(each -> new PinnedLog(each, pin));
+    }
+
+    CopiedLog open(BrokerContext broker, BackupJob job) {
+        LeaderAccess leader = new LeaderAccess(broker, mark.id(), mark.leaderEpoch());
+        return new CopiedLog() {
+            @Override
+            public LogMark mark() {
+                return mark;
+            }
+
+            @Override
+            public boolean continues(int epoch, long endOffset) throws IOException {
+                EpochEndOffset end = leader.run(job, "the leader",
+                        partition -> Optional.of(partition.findEpochEnd(mark.leaderEpoch(), epoch))
+                                .filter(found -> found.error() == Errors.NONE).map(FoundEpochEnd::end));
+                return end.leaderEpoch() == epoch && end.endOffset() >= endOffset;
+            }
+
+            @Override
+            public ByteBuffer read(long offset) throws IOException {
+                LogRead read = leader.run(job, "the disk, the remote storage or the repair",
+                        partition -> locate(partition, offset), PinnedLog::release);
+                try {
+                    ByteBuffer batches = read instanceof LogRead.Records(LogRegion region) ? copy(region)
+                            : emptyBatch();
+                    job.advance(batches.remaining());
+                    return batches;
+                } finally {
+                    release(read);
+                }
+            }
+        };
+    }
+
+    /** Returns records, or that compaction has left none up to the end. */
+    private Optional<LogRead> locate(Partition partition, long offset) throws IOException {
+        PartitionLog log = partition.log();
+        if (!pin.protects(log))
+            throw new TransientFailure(
+                    "The log of " + mark.id().topicPartition() + " was moved, or not copied in time.");
+        if (partition.isDiskBlocked())
+            return Optional.empty();
+        LogRead read = log.attempt(LOCAL_READER, () -> pin.read(log, offset, mark.endOffset(), READ_BYTES));
+        return read instanceof LogRead.OutOfRange || read instanceof LogRead.Damaged
+                ? fetch(partition, offset) : Optional.ofNullable(read);
+    }
+
+    /** Reads as a consumer, which reaches remote storage and starts the repair of damage. */
+    private Optional<LogRead> fetch(Partition partition, long offset) throws IOException {
+        FetchedPartition fetched = partition.fetchAgain(
+                new PartitionFetch(REMOTE_READER, offset, mark.leaderEpoch(), PartitionFetch.NO_EPOCH,
+                        READ_BYTES),
+                true);
+        if (fetched.error() != Errors.NONE)
+            throw new TransientFailure("Failed to read " + mark.id().topicPartition() + " at offset " + offset
+                    + ": " + fetched.error() + ".");
+        return Optional.ofNullable(fetched.records()).map(LogRead.Records::new);
+    }
+
+    private static ByteBuffer copy(LogRegion region) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(region.bytes());
+        while (bytes.hasRemaining())
+            region.read(bytes, bytes.position(), Math.min(READ_BYTES, bytes.remaining()));
+        return bytes.flip();
+    }
+
+    /** Kafka may have compacted the last batch of an adopted log away; a restored log must still end at that offset. */
+    private ByteBuffer emptyBatch() {
+        ByteBuffer empty = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
+        DefaultRecordBatch.writeEmptyHeader(empty, RecordBatch.MAGIC, RecordBatch.NO_PRODUCER_ID, (short) -1,
+                RecordBatch.NO_SEQUENCE, mark.endOffset() - 1, mark.endOffset() - 1, PartitionFetch.NO_EPOCH,
+                TimestampType.CREATE_TIME, RecordBatch.NO_TIMESTAMP, false, false);
+        return empty.flip();
+    }
+
+    private static void release(LogRead read) {
+        if (read instanceof LogRead.Records(LogRegion region))
+            region.release();
+    }
+}

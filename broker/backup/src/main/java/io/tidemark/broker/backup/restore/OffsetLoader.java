@@ -1,0 +1,168 @@
+package io.tidemark.broker.backup.restore;
+
+import io.tidemark.broker.backup.job.BackupContext;
+import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.job.LeaderReports;
+import io.tidemark.broker.backup.job.LedPartition;
+import io.tidemark.broker.backup.job.TransientFailure;
+import io.tidemark.broker.backup.store.BlockKind;
+import io.tidemark.broker.backup.store.BlockReader;
+import io.tidemark.broker.backup.store.PartitionId;
+import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.broker.backup.store.SavedOffsets;
+import io.tidemark.broker.coordinator.CoordinatorRuntime;
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Commits the saved offsets of the groups that this broker coordinates. Used once, by the thread of its job. */
+final class OffsetLoader {
+    private static final int MAX_IN_FLIGHT = 64;
+
+    private record PendingCommit(String group, CompletableFuture<Errors> outcome) {}
+
+    private final BackupContext context;
+    private final GroupCoordinators groups;
+    private final BackupJob job;
+    private final Deque<PendingCommit> inFlight = new ArrayDeque<>();
+
+    OffsetLoader(BackupContext context, GroupCoordinators groups, BackupJob job) {
+        this.context = context;
+        this.groups = groups;
+        this.job = job;
+    }
+
+    /**
+     * Returns the partitions of the offsets topic whose groups have their offsets.
+     *
+     * @param targets the topics here, by their ids in the point
+     */
+    List<LedPartition> load(RestorePoint point, Map<String, TopicImage> targets, ClusterImage image)
+            throws IOException {
+        TopicImage own = image.topics().topic(Topic.GROUP_METADATA_TOPIC_NAME);
+        if (own == null)
+            return List.of();
+        IntPredicate isLed = number -> own.partitions().get(number).leader() == context.brokerId();
+        BlockReader blocks = context.reader(point.getHistory());
+        Map<PartitionId, Long> ends = new HashMap<>();
+        blocks.forEachLog(point, log -> ends.put(PartitionId.of(log), log.getEndOffset()));
+        blocks.forEach(BlockKind.OFFSETS, point.getOffsetsList(), SavedOffsets.parser(), saved -> {
+            TopicImage topic = targets.get(saved.getTopicId());
+            if (topic != null
+                    && isLed.test(CoordinatorRuntime.partitionOf(saved.getGroup(), own.partitions().size())))
+                commit(clamped(saved, ends), topic);
+        });
+        awaitAllBut(0);
+        return IntStream.range(0, own.partitions().size()).filter(isLed)
+                .mapToObj(number -> LeaderReports.of(new TopicIdPartition(own.id(), number, own.name()),
+                        own.partitions().get(number).leaderEpoch()))
+                .toList();
+    }
+
+    /** A client may commit any offset. One beyond the end would skip the records that are written after the restore. */
+    private static SavedOffsets clamped(SavedOffsets saved, Map<PartitionId, Long> ends) {
+        SavedOffsets.Builder valid = saved.toBuilder().clearEntries();
+        for (SavedOffsets.Entry each : saved.getEntriesList()) {
+            Long end = ends.get(new PartitionId(Uuid.fromString(saved.getTopicId()), each.getPartition()));
+            if (end != null)
+                valid.addEntries(each.toBuilder().setOffset(Math.min(each.getOffset(), end)));
+        }
+        return valid.build();
+    }
+
+    /** A share group takes one change at a time. */
+    private void commit(SavedOffsets saved, TopicImage topic) throws IOException {
+        if (saved.getEntriesCount() == 0)
+            return;
+        awaitAllBut(saved.getShare() ? 0 : MAX_IN_FLIGHT - 1);
+        CompletableFuture<Errors> outcome = new CompletableFuture<>();
+        groups.<Errors>submit(saved.getGroup(), (machine, step, done) -> {
+            // After another run has finished the topic, the group may have read on.
+            if (!context.image().mirrors().isBeingRestored(topic.id()))
+                done.accept(Errors.NONE);
+            else if (saved.getShare())
+                machine.shares().alterOffsets(shareRequest(saved, topic),
+                        response -> done.accept(errorOf(response)), step);
+            else
+                machine.offsets().commits().restore(commitRequest(saved, topic),
+                        response -> done.accept(errorOf(response)), step);
+        }, error -> error, outcome::complete);
+        inFlight.add(new PendingCommit(saved.getGroup(), outcome));
+    }
+
+    private void awaitAllBut(int count) throws IOException {
+        job.checkCancelled();
+        while (inFlight.size() > count) {
+            PendingCommit oldest = inFlight.remove();
+            Errors error = BackupJob.await(oldest.outcome());
+            String message = "Failed to restore the offsets of the group " + oldest.group() + ": " + error
+                    + ".";
+            if (error.exception() instanceof RetriableException)
+                throw new TransientFailure(message);
+            if (error != Errors.NONE)
+                throw new IOException(message + (error == Errors.NON_EMPTY_GROUP ? " Stop its members." : "")
+                        + " To restore the records without any offsets, use --skip-offsets.");
+        }
+    }
+
+    /** Leaves out the leader epochs: a restored log lacks those whose records are gone, which looks like a truncation. */
+    private static OffsetCommitRequestData commitRequest(SavedOffsets saved, TopicImage topic) {
+        return new OffsetCommitRequestData().setGroupId(saved.getGroup()).setTopics(List.of(
+                new OffsetCommitRequestTopic().setName(topic.name()).setTopicId(topic.id())
+                        .setPartitions(saved.getEntriesList().stream()
+                                .map(each -> new OffsetCommitRequestPartition()
+                                        .setPartitionIndex(each.getPartition())
+                                        .setCommittedOffset(each.getOffset())
+                                        .setCommittedMetadata(each.getMetadata()))
+                                .toList())));
+    }
+
+    private static AlterShareGroupOffsetsRequestData shareRequest(SavedOffsets saved, TopicImage topic) {
+        AlterShareGroupOffsetsRequestData request = new AlterShareGroupOffsetsRequestData()
+                .setGroupId(saved.getGroup());
+        request.topics().add(new AlterShareGroupOffsetsRequestTopic().setTopicName(topic.name())
+                .setPartitions(saved.getEntriesList().stream()
+                        .map(each -> new AlterShareGroupOffsetsRequestPartition()
+                                .setPartitionIndex(each.getPartition()).setStartOffset(each.getOffset()))
+                        .toList()));
+        return request;
+    }
+
+    private static Errors errorOf(OffsetCommitResponseData response) {
+        return firstError(response.topics().stream().flatMap(each -> each.partitions().stream())
+                .map(each -> each.errorCode()));
+    }
+
+    private static Errors errorOf(AlterShareGroupOffsetsResponseData response) {
+        return firstError(Stream.concat(Stream.of(response.errorCode()),
+                response.responses().stream().flatMap(each -> each.partitions().stream())
+                        .map(each -> each.errorCode())));
+    }
+
+    private static Errors firstError(Stream<Short> codes) {
+        return codes.map(Errors::forCode).filter(each -> each != Errors.NONE).findFirst().orElse(Errors.NONE);
+    }
+}

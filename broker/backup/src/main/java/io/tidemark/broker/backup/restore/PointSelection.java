@@ -1,0 +1,135 @@
+package io.tidemark.broker.backup.restore;
+
+import io.tidemark.broker.backup.store.BlockReader;
+import io.tidemark.broker.backup.store.PointCatalog;
+import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.broker.backup.store.TransferWindow;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.status.PointSelector;
+import io.tidemark.common.status.RestoreArguments;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** Finds the point that an operator means. It refuses if that is ambiguous, or if that point may be an unreadable one. */
+public record PointSelection(PointCatalog catalog, ClusterImage image) {
+    /** The most points in a list, and the most that are searched for a topic. */
+    static final int MAX_POINTS = 2_000;
+
+    private static final String SEE_LIST = "'tidemark backup list' shows all points.";
+
+    /** Lists the newest points of each history. */
+    public BackupResponse list(int limit, TransferWindow downloads) throws IOException {
+        BackupResponse.Builder response = BackupResponse.newBuilder();
+        Collection<List<PointName>> histories = catalog.list().values();
+        List<PointName> shown = histories.stream()
+                .flatMap(all -> all.stream().skip(Math.max(0, all.size() - Math.clamp(limit, 1, MAX_POINTS))))
+                .limit(MAX_POINTS).toList();
+        for (PointName name : shown)
+            downloads.add(0, () -> catalog.findIntact(name),
+                    found -> found.map(PointCatalog::summaryOf).ifPresentOrElse(response::addPoints,
+                            () -> response.addDefects("The object " + name.objectName()
+                                    + " is damaged, or has just expired.")));
+        downloads.drain();
+        int omitted = histories.stream().mapToInt(List::size).sum() - shown.size();
+        if (omitted > 0)
+            response.addWarnings("Further points are not shown (" + omitted + "): raise --limit, up to "
+                    + MAX_POINTS + ".");
+        return response.build();
+    }
+
+    /** Selects among the points of this cluster, if it has any. */
+    public RestorePoint toVerify(PointSelector selector) throws IOException {
+        return select(selector, true);
+    }
+
+    RestorePoint toRestore(RestoreArguments arguments) throws IOException {
+        PointSelector selector = arguments.getSelector();
+        boolean wantsNewest = selector.getPoint().isEmpty() && !selector.hasAtMs();
+        Optional<String> begun = begunFrom(arguments).filter(each -> each.startsWith(selector.getHistory()));
+        if (wantsNewest && begun.isPresent())
+            return catalog.read(PointName.parse(begun.get()));
+        RestorePoint point = select(selector, arguments.hasTopic());
+        return wantsNewest && arguments.hasTopic() ? lastWith(arguments.getTopic(), point) : point;
+    }
+
+    /** Returns the point of an earlier run of this restore, so that a repetition does not take a newer one. */
+    private Optional<String> begunFrom(RestoreArguments arguments) {
+        if (!arguments.hasTopic())
+            return image.mirrors().byTopicId().values().stream().map(MirroredTopicChanged::getRestorePoint)
+                    .filter(each -> !each.isEmpty()).findFirst();
+        return Optional
+                .ofNullable(image.topics().topic(RestorePlan.nameHere(arguments, arguments.getTopic())))
+                .map(TopicImage::id).filter(image.mirrors()::isBeingRestored)
+                .map(id -> image.mirrors().topic(id))
+                .map(MirroredTopicChanged::getRestorePoint);
+    }
+
+    private RestorePoint select(PointSelector selector, boolean prefersOwn) throws IOException {
+        if (!selector.getPoint().isEmpty())
+            return catalog.read(PointName.parse(selector.getPoint()));
+        List<PointName> points = withUnlisted(history(selector.getHistory(), prefersOwn));
+        if (!selector.hasAtMs())
+            return catalog.read(points.getLast());
+        RestorePoint point = catalog.lastUpTo(points, selector.getAtMs()).orElseThrow(() -> new IOException(
+                "No restore point is as old as " + Instant.ofEpochMilli(selector.getAtMs()) + ". "
+                        + SEE_LIST));
+        // The search has skipped points that are unlisted or unreadable.
+        while (point.getNumber() < points.getLast().number()) {
+            RestorePoint next = catalog.read(PointName.of(point).next());
+            if (next.getTimeMs() > selector.getAtMs())
+                break;
+            point = next;
+        }
+        return point;
+    }
+
+    private List<PointName> history(String wanted, boolean prefersOwn) throws IOException {
+        SortedMap<String, List<PointName>> histories = catalog.list();
+        String own = image.backup().getNewest().getHistory();
+        if (!wanted.isEmpty() || (prefersOwn && histories.containsKey(own)))
+            histories.keySet().retainAll(Set.of(wanted.isEmpty() ? own : wanted));
+        if (histories.isEmpty())
+            throw new IOException(wanted.isEmpty() ? "The backup has no restore point: check backup.url."
+                    : "The backup has no such history. " + SEE_LIST);
+        if (histories.size() > 1)
+            throw new IOException("The backup has several histories: choose one of "
+                    + String.join(", ", histories.keySet()) + " with --history. " + SEE_LIST);
+        return histories.firstEntry().getValue();
+    }
+
+    /** Adds the points after the last listed one that the metadata or the store shows. */
+    private List<PointName> withUnlisted(List<PointName> listed) throws IOException {
+        List<PointName> points = new ArrayList<>(listed);
+        PointName own = PointName.of(image.backup().getNewest());
+        if (own.history().equals(points.getLast().history()) && own.number() > points.getLast().number())
+            points.add(own);
+        while (catalog.has(points.getLast().next()))
+            points.add(points.getLast().next());
+        return points;
+    }
+
+    /** Goes back to the last point before a topic was deleted. */
+    private RestorePoint lastWith(String topic, RestorePoint newest) throws IOException {
+        BlockReader blocks = new BlockReader(catalog.store(), newest.getHistory());
+        RestorePoint point = newest;
+        while (blocks.topicsOf(point).stream().noneMatch(each -> each.getName().equals(topic))) {
+            PointName previous = PointName.of(point).previous();
+            if (newest.getNumber() - previous.number() >= MAX_POINTS || !catalog.has(previous))
+                throw new IOException(
+                        "No restore point from %s to %s has the topic %s: check the name, or use --at or --history."
+                                .formatted(PointName.of(point), PointName.of(newest), topic));
+            point = catalog.read(previous);
+        }
+        return point;
+    }
+}

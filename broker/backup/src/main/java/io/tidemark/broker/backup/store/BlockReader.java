@@ -1,0 +1,98 @@
+package io.tidemark.broker.backup.store;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Reads the blocks of one history. Each method throws a {@link DamagedObjectException} that names the object if that is
+ * missing or has other bytes than were written. Safe on any thread.
+ */
+public record BlockReader(ObjectStore store, String history) {
+    static String folderOf(String history) {
+        return "data/" + history + "/";
+    }
+
+    static String objectName(String history, long point, long object) {
+        return String.format(Locale.ROOT, "%s%012d/%016x", folderOf(history), point, object);
+    }
+
+    public String objectOf(BlockAddress block) {
+        return objectName(history, block.getPoint(), block.getObject());
+    }
+
+    /** Returns a block's payload. A mismatch counts as damage once a second download confirms it. */
+    public ByteBuffer read(BlockKind kind, BlockAddress block) throws IOException {
+        try {
+            return download(kind, block);
+        } catch (DamagedObjectException _) {
+            return download(kind, block);
+        }
+    }
+
+    private ByteBuffer download(BlockKind kind, BlockAddress block) throws IOException {
+        String name = objectOf(block);
+        try {
+            ByteBuffer bytes = store
+                    .read(name, block.getPosition(), BlockKind.HEADER_BYTES + block.getLength()).slice();
+            ByteBuffer payload = kind.payloadOf(bytes, name);
+            if (BlockKind.checksumOf(bytes) != block.getCrc32C())
+                throw BlockKind.damaged(name, "it has the content of another object");
+            return payload;
+        } catch (NoSuchFileException _) {
+            throw missing(name);
+        }
+    }
+
+    static DamagedObjectException missing(String object) {
+        return new DamagedObjectException("The object " + object + " is missing.");
+    }
+
+    /** Passes on the messages of some blocks, of which one is in memory at a time. */
+    public <T> void forEach(BlockKind kind, List<BlockAddress> blocks, Parser<T> parser, BlockingSink<T> sink)
+            throws IOException {
+        for (BlockAddress block : blocks)
+            for (T each : decode(read(kind, block), parser, objectOf(block)))
+                sink.accept(each);
+    }
+
+    public <T> List<T> readAll(BlockKind kind, List<BlockAddress> blocks, Parser<T> parser)
+            throws IOException {
+        List<T> all = new ArrayList<>();
+        forEach(kind, blocks, parser, all::add);
+        return all;
+    }
+
+    public List<SavedTopic> topicsOf(RestorePoint point) throws IOException {
+        return readAll(BlockKind.TOPICS, point.getTopicsList(), SavedTopic.parser());
+    }
+
+    public void forEachLog(RestorePointOrBuilder point, BlockingSink<SavedLog> sink) throws IOException {
+        forEach(BlockKind.LOGS, point.getLogsList(), SavedLog.parser(), sink);
+    }
+
+    /** Returns the extents that a page lists, or else the extent itself. */
+    public List<LogExtent> expand(LogExtent extent) throws IOException {
+        return extent.getLayout() != LogExtent.Layout.PAGE ? List.of(extent)
+                : readAll(BlockKind.EXTENTS, List.of(extent.getBlock()), LogExtent.parser());
+    }
+
+    static <T> List<T> decode(ByteBuffer payload, Parser<T> parser, String object) throws IOException {
+        List<T> messages = new ArrayList<>();
+        try {
+            for (CodedInputStream in = CodedInputStream.newInstance(payload); !in.isAtEnd();)
+                messages.add(parser.parseFrom(in.readBytes()));
+        } catch (InvalidProtocolBufferException _) {
+            throw BlockKind.damaged(object, "its content cannot be parsed");
+        }
+        return messages;
+    }
+}

@@ -1,0 +1,82 @@
+package io.tidemark.broker.backup.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.broker.backup.point.ModelledBackup;
+import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.broker.backup.store.TransferWindow;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.status.PointSummary;
+import io.tidemark.common.status.RestoreArguments;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PointSelectionTest {
+    private final ModelledBackup backup = new ModelledBackup(1);
+    private final RestoreArguments.Builder arguments = RestoreArguments.newBuilder();
+
+    PointSelectionTest() throws IOException {
+        for (int i = 1; i <= 5; i++) {
+            backup.recreateTopic(i <= 3 ? "orders" : "other", 1);
+            backup.point();
+        }
+    }
+
+    private long selected() throws IOException {
+        return new PointSelection(backup.catalog, ClusterImage.EMPTY).toRestore(arguments.build())
+                .getNumber();
+    }
+
+    private long at(long timeMs) throws IOException {
+        arguments.getSelectorBuilder().setAtMs(timeMs);
+        return selected();
+    }
+
+    @Test
+    void aTimeSelectsTheLastPointUpToItEvenIfTheListingLacksThat() throws IOException {
+        backup.store.isListed = name -> !name.matches(".*[35]");
+
+        assertThat(List.of(selected(), at(2_999), at(3_000), at(9_000))).containsExactly(5L, 2L, 3L, 5L);
+        assertThatThrownBy(() -> at(999)).hasMessageContaining("No restore point is as old");
+    }
+
+    @Test
+    void anOlderPointNeverStandsInForADamagedOne() throws IOException {
+        String damaged = new PointName(ModelledBackup.HISTORY, 3).objectName();
+        backup.store.objects.put(damaged, new byte[1]);
+
+        assertThatThrownBy(() -> at(3_500)).hasMessageContaining(damaged);
+        assertThat(at(4_500)).isEqualTo(4);
+    }
+
+    @Test
+    void aDeletedTopicComesFromTheLastPointThatHasIt() throws IOException {
+        arguments.setTopic("orders");
+        assertThat(selected()).isEqualTo(3);
+
+        arguments.setTopic("");
+        assertThatThrownBy(this::selected).hasMessageContaining("check the name");
+    }
+
+    @Test
+    void ofSeveralHistoriesTheOperatorMustChooseOne() throws IOException {
+        backup.catalog.publish(RestorePoint.newBuilder().setHistory("ffffffffffff").setNumber(1).build());
+        assertThatThrownBy(this::selected).hasMessageContaining("--history");
+
+        arguments.getSelectorBuilder().setHistory(ModelledBackup.HISTORY);
+        assertThat(selected()).isEqualTo(5);
+    }
+
+    @Test
+    void aListSaysWhatItLeavesOut() throws IOException {
+        BackupResponse list = new PointSelection(backup.catalog, ClusterImage.EMPTY).list(2,
+                new TransferWindow(Runnable::run, 0));
+
+        assertThat(list.getPointsList()).map(PointSummary::getTimeMs).containsExactly(4_000L, 5_000L);
+        assertThat(list.getWarnings(0)).contains("(3)");
+    }
+}

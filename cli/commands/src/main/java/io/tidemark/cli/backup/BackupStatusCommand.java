@@ -1,0 +1,74 @@
+package io.tidemark.cli.backup;
+
+import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.status.BackupStatus;
+import java.time.Instant;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shows the state of the backup, without reaching the store. */
+@Command(name = "status", description = "Shows the newest restore point. Exits with 1 if there is none, or if the last attempt has failed.", footer = {
+    "", "Example:", "  tidemark backup status"})
+final class BackupStatusCommand extends ConnectingCommand {
+    record BackupLine(String url, long intervalMs, long retentionMs, boolean storesSecrets, int coordinator,
+            Optional<String> newestPoint,
+            Optional<Long> timeMs, Optional<Long> ageMs, Optional<String> running, Optional<String> problem,
+            int restoringTopics) {}
+
+    @Option(names = "--json", description = "One JSON object.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws CommandException {
+        try (ClusterClient cluster = options.connect()) {
+            BackupLine line = lineOf(new BackupClient(cluster).status());
+            if (json)
+                new JsonLines(out()).write(line);
+            else
+                print(line);
+            return line.newestPoint().isPresent() && line.problem().isEmpty() ? 0 : 1;
+        }
+    }
+
+    private static BackupLine lineOf(BackupStatus status) {
+        Optional<String> newest = Optional.of(status.getNewestPoint()).filter(each -> !each.isEmpty());
+        return new BackupLine(status.getUrl(), status.getIntervalMs(), status.getRetentionMs(),
+                status.getStoresSecrets(),
+                status.getCoordinatorId(), newest, newest.map(_ -> status.getNewestTimeMs()),
+                newest.map(_ -> status.getNewestAgeMs()),
+                status.hasRunning() ? Optional.of(BackupClient.describe(status.getRunning()))
+                        : Optional.empty(),
+                Optional.of(status.getProblem()).filter(each -> !each.isEmpty()),
+                status.getRestoringTopicCount());
+    }
+
+    private void print(BackupLine line) {
+        row("Store", line.url());
+        row("Schedule",
+                (line.intervalMs() > 0 ? "every " + Wording.duration(line.intervalMs()) : "on request")
+                        + ", by broker " + line.coordinator());
+        row("Retention", line.retentionMs() < 0 ? "unlimited" : Wording.duration(line.retentionMs()));
+        row("Secrets", line.storesSecrets() ? "encrypted"
+                : "left out; set backup.passphrase to save users and mirrors");
+        row("Newest point",
+                line.newestPoint()
+                        .map(name -> name + " of " + Instant.ofEpochMilli(line.timeMs().orElseThrow())
+                                + ", " + Wording.duration(line.ageMs().orElseThrow()) + " old")
+                        .orElse("none"));
+        line.running().ifPresent(each -> row("Running", each));
+        line.problem().ifPresent(each -> row("Problem", each));
+        if (line.restoringTopics() > 0)
+            row("Restore", ConsoleText.count(line.restoringTopics(), "topic")
+                    + " unfinished; if no restore is running, repeat its command");
+    }
+
+    private void row(String label, String text) {
+        out().println("%-14s%s".formatted(label, ConsoleText.sanitize(text)));
+    }
+}

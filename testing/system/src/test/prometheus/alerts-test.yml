@@ -305,3 +305,23 @@ tests:
             value: 1
           - labels: '{alertname="TidemarkMirrorNotSynchronized", mirror="blocked"}'
             value: 1
+
+  # A backup is late after two intervals and ten minutes, and never without a schedule.
+  - interval: 4m
+    input_series:
+      - series: 'tidemark_backup_age_seconds{job="tidemark", instance="a"}'
+        values: 700 700 700 800 800 800 800
+      - series: 'tidemark_backup_interval_seconds{job="tidemark", instance="a"}'
+        values: 60 60 60 60 60 60 0
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="TidemarkBackupLate"})
+        eval_time: 8m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="TidemarkBackupLate", alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{}'
+            value: 1
+      - expr: count(ALERTS{alertname="TidemarkBackupLate"})
+        eval_time: 25m
+        exp_samples: []

@@ -118,6 +118,11 @@ public final class Namespaces implements NodeHosts, AutoCloseable {
         return all;
     }
 
+    /** Returns the address at which a node reaches this machine. */
+    public static String outsideOf(String nodeAddress) {
+        return nodeAddress.substring(0, nodeAddress.lastIndexOf('.') + 1) + OUTSIDE;
+    }
+
     /** Cuts a node off from all others; clients outside still reach it. */
     public void cut(int node, Cut which) {
         for (int other = 1; other <= nodes; other++) {

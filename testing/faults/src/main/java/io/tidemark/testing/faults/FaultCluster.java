@@ -58,6 +58,25 @@ public final class FaultCluster implements AutoCloseable {
         }
     }
 
+    /** Creates machines that can reach a server of the test at {@link #outsideAddress}; {@link #startWith} must follow. */
+    public static FaultCluster createInNamespaces(List<FaultWorkload> workloads, long seed) throws Exception {
+        return new FaultCluster(FaultRun.create(
+                new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, NODES, Duration.ZERO, List.of(),
+                        workloads, false, false, seed, Integer.getInteger("shards"), Map.of()),
+                Set.of(Equipment.PACKET_FILTER), RUNS));
+    }
+
+    /** The address of this machine in the network of the namespaces. */
+    public String outsideAddress() {
+        return Namespaces.outsideOf(bootstrapServers().substring(0, bootstrapServers().indexOf(':')));
+    }
+
+    /** Starts the nodes with further settings and variables, and then the workloads. */
+    public void startWith(String settings, Map<String, String> environment) throws Exception {
+        run.bed().machines().configure(settings, environment);
+        run.start();
+    }
+
     /** Returns the platform of this machine, and skips the test if it has none. */
     static Platform assumePlatform() {
         if (Platform.available() == Platform.CONTAINERS)

@@ -7,7 +7,9 @@ import io.tidemark.testing.cluster.ServerProcess;
 import io.tidemark.testing.cluster.liveness.Disruptions;
 import io.tidemark.testing.cluster.liveness.MetadataLogFormat;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +110,13 @@ public final class Machines implements AutoCloseable {
     /** The second cluster, in a combined run. */
     public PeerCluster peer() {
         return Objects.requireNonNull(peer, "The run is not combined");
+    }
+
+    /** Gives all nodes further settings and environment variables, from their next start on. */
+    public void configure(String settings, Map<String, String> environment) throws IOException {
+        starts.addVariables(environment);
+        for (int node : cluster.nodes())
+            hosts.upload(node, Files.writeString(properties(node), settings, StandardOpenOption.APPEND));
     }
 
     /** Makes a node run the built distribution from its next start on. */

@@ -5,6 +5,7 @@ import io.tidemark.testing.cluster.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,11 +18,16 @@ final class NodeStarts implements NodeLauncher {
     private final InstalledEquipment equipment;
     private final @Nullable Path earlierLauncher;
     private final Set<Integer> upgraded = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> variables = new ConcurrentHashMap<>();
 
     NodeStarts(Hosts hosts, InstalledEquipment equipment, @Nullable Path earlierLauncher) {
         this.hosts = hosts;
         this.equipment = equipment;
         this.earlierLauncher = earlierLauncher;
+    }
+
+    void addVariables(Map<String, String> more) {
+        variables.putAll(more);
     }
 
     void upgrade(int node) {
@@ -49,6 +55,8 @@ final class NodeStarts implements NodeLauncher {
             chosen.set(0, String.valueOf(earlierLauncher));
         all.addAll(hosts.limited(node, chosen));
         // The environment names a cache of the built distribution's classes.
-        return hosts.start(node, all, isEarlier ? Map.of() : environment, output);
+        Map<String, String> complete = new HashMap<>(isEarlier ? Map.of() : environment);
+        complete.putAll(variables);
+        return hosts.start(node, all, complete, output);
     }
 }

@@ -42,6 +42,7 @@ class MonitoringFilesIT {
             offsets.topic.num.partitions=1
             listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL
             remote.log.storage.system.enable=true
+            backup.interval.ms=0
             """;
     private static final int PATIENCE_S = 30;
     private static final int POLL_MS = 100;
@@ -59,6 +60,7 @@ class MonitoringFilesIT {
         int port = ports.getFirst();
         try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 1,
                 "metrics.listener=127.0.0.1:" + port + "\nhttp.listener=http://127.0.0.1:" + ports.getLast()
+                        + "\nbackup.url=" + home.toUri()
                         + "\nremote.log.storage.url=" + home.toUri() + "\n"
                         + authority.settings(home, authority.issue("CN=node")) + SETTINGS);
                 TidemarkCluster source = TidemarkCluster.create(Files.createDirectory(home.resolve("source")),

@@ -1,0 +1,297 @@
+package io.tidemark.testing.system.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.testing.cluster.Command;
+import io.tidemark.testing.cluster.InProcessCommand;
+import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.TieredCluster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backs three nodes up into a directory. The tests share them, and the last one kills one. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class BackupIT {
+    private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
+    private static final String SETTINGS = TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS + """
+            backup.interval.ms=0
+            backup.passphrase=the passphrase of the test
+            authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+            super.users=User:ANONYMOUS
+            remote.log.storage.system.enable=true
+            remote.log.manager.task.interval.ms=200
+            log.retention.check.interval.ms=200
+            log.cleaner.backoff.ms=200
+            """;
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final TopicPartition TIERED = new TopicPartition("tiered", 0);
+    private static final List<String> TOPICS = List.of("orders", "tiered", "table", "emptied");
+    private static final AclBinding ACL = new AclBinding(
+            new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
+            new AccessControlEntry("User:ann", "*", AclOperation.READ, AclPermissionType.ALLOW));
+
+    private Path home;
+    private TidemarkCluster cluster;
+    private Admin admin;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        home = directory;
+        cluster = nodes("original", 3, "log.retention.hours=1000\n");
+        cluster.startAll();
+        admin = adminOf(cluster);
+        admin.createTopics(
+                List.of(new NewTopic("orders", 2, (short) 3), new NewTopic("emptied", 1, (short) 3),
+                        new NewTopic(Tellers.TOPIC, Tellers.PARTITIONS, (short) 3),
+                        new NewTopic("tiered", 1, (short) 3).configs(Map.of("remote.storage.enable", "true",
+                                "segment.bytes", "1048576", "local.retention.bytes", "1")),
+                        new NewTopic("table", 1, (short) 3)
+                                .configs(Map.of("cleanup.policy", "compact", "segment.bytes", "1048576"))))
+                .all().get();
+        for (String each : TOPICS)
+            write(each, 500);
+        admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(23), new TopicPartition("emptied", 0),
+                RecordsToDelete.beforeOffset(500))).all().get();
+        TieredCluster.await("records are only in remote storage",
+                () -> offset(admin, TIERED, OffsetSpec.earliestLocal()) > 0);
+        TieredCluster.await("the table is compacted", () -> lines(cluster, "table").size() < 500);
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+        admin.close(Duration.ZERO);
+    }
+
+    @Test
+    @Order(1)
+    void aPointAmongRunningTransactionsTearsNone() throws Exception {
+        Map<String, Long> commitsBefore = new LinkedHashMap<>();
+        try (Tellers tellers = new Tellers(cluster.bootstrapServers())) {
+            for (int i = 0; i < 3; i++) {
+                tellers.awaitMoreCommits();
+                long commits = tellers.commits();
+                commitsBefore.put(create().path("point").asText(), commits);
+            }
+        }
+        for (var point : commitsBefore.entrySet()) {
+            String copy = "transfers-" + point.getKey();
+            InProcessCommand.run(cluster, "backup", "restore", "--point", point.getKey(), "--topic",
+                    Tellers.TOPIC, "--as", copy);
+            assertThat(Tellers.assertWhole(cluster.bootstrapServers(), admin, copy))
+                    .isGreaterThanOrEqualTo(point.getValue());
+            admin.deleteTopics(List.of(copy)).all().get();
+        }
+    }
+
+    @Test
+    @Order(2)
+    void aSmallerClusterGetsRecordsOffsetsAndSettingsAndOnlyReadsTheBackup() throws Exception {
+        addSettingsAndOffsets();
+        create();
+        List<Path> objects = objects();
+        try (TidemarkCluster target = nodes("target", 1, ""); Admin restored = adminOf(target)) {
+            target.startAll();
+            InProcessCommand.run(target, "backup", "restore", "--dry-run");
+            assertThat(restored.listTopics().names().get()).isEmpty();
+
+            assertThat(Command
+                    .in(home, LAUNCHER.toString(), "backup", "restore", "-b", target.bootstrapServers())
+                    .output()).contains("Restored 5 topics");
+
+            for (String each : List.of("orders", "tiered", Tellers.TOPIC))
+                assertThat(lines(target, each)).isNotEmpty().isEqualTo(lines(cluster, each));
+            assertThat(lines(target, "table").reversed().subList(0, 10))
+                    .isEqualTo(lines(cluster, "table").reversed().subList(0, 10));
+            assertThat(offset(restored, new TopicPartition("emptied", 0), OffsetSpec.earliest()))
+                    .isEqualTo(500);
+            assertSettingsAndOffsets(restored);
+            assertThat(backup(target, "restore").out()).contains("Restored 0 topics");
+        }
+        assertThat(objects()).isEqualTo(objects);
+        assertThat(backup(cluster, "restore").err()).contains("only into an empty one");
+        for (Path each : objects)
+            assertThat(Files.readString(each, StandardCharsets.ISO_8859_1).contains("a-scram-user"))
+                    .isFalse();
+    }
+
+    private void addSettingsAndOffsets() throws Exception {
+        admin.alterConsumerGroupOffsets("billing",
+                Map.of(ORDERS, new OffsetAndMetadata(77, "note"), TIERED, new OffsetAndMetadata(9_999))).all()
+                .get();
+        admin.alterShareGroupOffsets("jobs", Map.of(ORDERS, 55L)).all().get();
+        admin.createAcls(List.of(ACL)).all().get();
+        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("a-scram-user",
+                new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4_096), "secret"))).all().get();
+        admin.alterClientQuotas(
+                List.of(new ClientQuotaAlteration(new ClientQuotaEntity(Map.of("user", "ann")),
+                        List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1_000.0)))))
+                .all().get();
+    }
+
+    private static void assertSettingsAndOffsets(Admin restored) throws Exception {
+        assertThat(restored.listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata().get())
+                .isEqualTo(Map.of(ORDERS, new OffsetAndMetadata(77, "note"), TIERED,
+                        new OffsetAndMetadata(500)));
+        assertThat(restored.listShareGroupOffsets(Map.of("jobs", new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo("jobs").get())
+                .hasEntrySatisfying(ORDERS, info -> assertThat(info.startOffset()).isEqualTo(55));
+        assertThat(restored.describeAcls(AclBindingFilter.ANY).values().get()).containsExactly(ACL);
+        assertThat(restored.describeUserScramCredentials().users().get()).containsExactly("a-scram-user");
+        assertThat(restored.describeClientQuotas(ClientQuotaFilter.all()).entities().get())
+                .containsValue(Map.of("producer_byte_rate", 1_000.0));
+        assertThat(restored.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, "tiered")))
+                .all().get().values())
+                .flatMap(each -> each.entries().stream().map(entry -> entry.name() + "=" + entry.value())
+                        .toList())
+                .contains("remote.storage.enable=true", "retention.ms=3600000000");
+    }
+
+    @Test
+    @Order(3)
+    void aMissingObjectIsNamedAndTheRestoreContinuesOnceItIsBack() throws Exception {
+        create();
+        List<Path> earlier = objects();
+        write("orders", 250);
+        List<String> records = lines(cluster, "orders");
+        String time = Instant.ofEpochMilli(create().path("timeMs").asLong()).toString();
+        Path lost = objects().stream().filter(each -> !earlier.contains(each))
+                .max(Comparator.comparingLong(each -> each.toFile().length())).orElseThrow();
+        write("orders", 1);
+        create();
+        Files.move(lost, home.resolve("lost"));
+
+        for (Command.Ended each : List.of(backup(cluster, "verify"),
+                backup(cluster, "restore", "--at", time, "--topic", "orders", "--as", "copy"))) {
+            assertThat(each.exitCode()).isOne();
+            assertThat(each.err()).contains(lost.getFileName() + " is missing");
+        }
+        assertThat(backup(cluster, "status").out()).contains("1 topic unfinished");
+        assertThatThrownBy(() -> write("copy", 1)).hasMessageContaining("read-only");
+
+        Files.move(home.resolve("lost"), lost);
+        InProcessCommand.run(cluster, "backup", "restore", "--topic", "orders", "--as", "copy");
+        assertThat(lines(cluster, "copy")).isEqualTo(records);
+        write("copy", 1);
+        assertThat(backup(cluster, "restore", "--topic", "orders").err()).contains("orders exists");
+    }
+
+    @Test
+    @Order(4)
+    void anOfflinePartitionFailsThePointAndNewLeadersContinueTheCopies() throws Exception {
+        admin.createTopics(List.of(new NewTopic("single", Map.of(0, List.of(1))))).all().get();
+        write("single", 3);
+        create();
+        cluster.process(1).terminate();
+
+        InProcessCommand.await(cluster, ended -> ended.err().contains("single-0 has no leader"), "backup",
+                "create");
+        assertThat(backup(cluster, "status").exitCode()).isOne();
+
+        admin.deleteTopics(List.of("single")).all().get();
+        JsonNode point = create();
+        assertThat(point.path("uploadedBytes").asLong()).isLessThan(point.path("bytes").asLong() / 3);
+        InProcessCommand.run(cluster, "backup", "verify");
+        InProcessCommand.run(cluster, "backup", "restore", "--topic", "single");
+        assertThat(lines(cluster, "single")).hasSize(3);
+        assertThat(backup(cluster, "list").out()).contains(point.path("point").asText());
+    }
+
+    private TidemarkCluster nodes(String name, int count, String settings) throws IOException {
+        return TidemarkCluster.create(home.resolve(name), LAUNCHER, count, SETTINGS + settings
+                + "backup.url=" + Files.createDirectories(home.resolve("backup")).toUri()
+                + "\nremote.log.storage.url="
+                + Files.createDirectories(home.resolve(name + "-tier")).toUri());
+    }
+
+    private static Admin adminOf(TidemarkCluster nodes) {
+        return Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()));
+    }
+
+    private static Command.Ended backup(TidemarkCluster nodes, String... words) {
+        return InProcessCommand.execute(nodes,
+                Stream.concat(Stream.of("backup"), Stream.of(words)).toArray(String[]::new));
+    }
+
+    private JsonNode create() throws IOException {
+        Command.Ended created = backup(cluster, "create", "--json");
+        assertThat(created.exitCode()).as("%s", created).isZero();
+        return new ObjectMapper().readTree(created.out());
+    }
+
+    private List<Path> objects() throws IOException {
+        try (Stream<Path> files = Files.walk(home.resolve("backup"))) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    private static List<String> lines(TidemarkCluster nodes, String topic) {
+        return StableRecords.lines(nodes.bootstrapServers(), topic);
+    }
+
+    private static long offset(Admin of, TopicPartition partition, OffsetSpec which) throws Exception {
+        return of.listOffsets(Map.of(partition, which)).partitionResult(partition).get().offset();
+    }
+
+    /** Writes records of 10 kB to partition 0. */
+    private void write(String topic, int count) throws Exception {
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers(), "batch.size",
+                        100_000),
+                new StringSerializer(), new StringSerializer())) {
+            for (var sent : IntStream.range(0, count)
+                    .mapToObj(i -> producer.send(new ProducerRecord<>(topic, 0, "key-" + i % 10,
+                            i + "x".repeat(10_000), new RecordHeaders().add("empty", null))))
+                    .toList())
+                sent.get();
+        }
+    }
+}

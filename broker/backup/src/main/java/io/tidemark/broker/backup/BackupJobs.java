@@ -86,7 +86,7 @@ final class BackupJobs {
 
     /** On any thread. */
     void begin() {
-        if (context.setting(BackupKeys.BACKUP_INTERVAL_MS) > 0)
+        if (context.config(BackupKeys.BACKUP_INTERVAL_MS) > 0)
             shard.execute(this::checkSchedule);
     }
 
@@ -114,7 +114,7 @@ final class BackupJobs {
             case CREATE -> schedule.create(job, request.getCreate().getFull());
             case VERIFY -> new PointVerifier(context.store(), selection.toVerify(request.getVerify()),
                     context.newWindow(), job)
-                    .run(context.setting(BackupKeys.BACKUP_PASSPHRASE));
+                    .run(context.config(BackupKeys.BACKUP_PASSPHRASE));
             case RESTORE -> new RestoreRun(context, restoreSteps, request.getRestore(), job).run();
             case POINT_STEP -> responseOf(points.run(PointStep.parseFrom(request.getPointStep()), job));
             case RESTORE_STEP ->
@@ -131,10 +131,10 @@ final class BackupJobs {
     private BackupStatus status() {
         ClusterImage image = context.image();
         BackupStatus.Builder status = BackupStatus.newBuilder()
-                .setUrl(context.setting(BackupKeys.BACKUP_URL).orElseThrow().toString())
-                .setIntervalMs(context.setting(BackupKeys.BACKUP_INTERVAL_MS))
-                .setRetentionMs(context.setting(BackupKeys.BACKUP_RETENTION_MS))
-                .setStoresSecrets(context.setting(BackupKeys.BACKUP_PASSPHRASE).isPresent())
+                .setUrl(context.config(BackupKeys.BACKUP_URL).orElseThrow().toString())
+                .setIntervalMs(context.config(BackupKeys.BACKUP_INTERVAL_MS))
+                .setRetentionMs(context.config(BackupKeys.BACKUP_RETENTION_MS))
+                .setStoresSecrets(context.config(BackupKeys.BACKUP_PASSPHRASE).isPresent())
                 .setCoordinatorId(schedule.coordinatorId()).setProblem(schedule.problem())
                 .setRestoringTopicCount(image.mirrors().beingRestored().size());
         if (image.backup().hasNewest())
@@ -150,7 +150,7 @@ final class BackupJobs {
                 .add((double) schedule.ageMs() / MS_PER_SECOND);
         page.gauge("tidemark_backup_interval_seconds",
                 "The configured time between two restore points; 0 without a schedule.")
-                .add(context.setting(BackupKeys.BACKUP_INTERVAL_MS).doubleValue() / MS_PER_SECOND);
+                .add(context.config(BackupKeys.BACKUP_INTERVAL_MS).doubleValue() / MS_PER_SECOND);
         page.counter("tidemark_backup_failures_total", "Restore points that this broker has failed to make.")
                 .add(schedule.failures());
     }

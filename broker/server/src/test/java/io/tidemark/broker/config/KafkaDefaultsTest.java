@@ -72,6 +72,9 @@ class KafkaDefaultsTest {
             "memory.budget.producers.bytes", "memory.budget.offsets.bytes", "memory.budget.groups.bytes",
             "memory.budget.transactions.bytes", "memory.budget.shares.bytes", "memory.budget.sessions.bytes",
             "memory.budget.connections.bytes", "memory.budget.schemas.bytes",
+            "backup.url", "backup.s3.endpoint", "backup.s3.region", "backup.s3.path.style.access",
+            "backup.interval.ms", "backup.retention.ms", "backup.passphrase", "backup.exclude.topics",
+            "backup.commit.pause.max.ms",
             "console.enable", "console.read.only", "console.public.url", "console.oidc.authorization.url",
             "console.oidc.token.url", "console.oidc.client.id", "console.oidc.client.secret",
             "console.oidc.scope");

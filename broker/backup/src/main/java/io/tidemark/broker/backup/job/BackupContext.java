@@ -38,7 +38,7 @@ public record BackupContext(BrokerContext broker, MirrorController controller, O
         return broker.images().get();
     }
 
-    public <T> T setting(ConfigKey<T> key) {
+    public <T> T config(ConfigKey<T> key) {
         return broker.config().get(key);
     }
 

@@ -69,7 +69,7 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
     }
 
     private String excludedTopics() {
-        return context.setting(BackupKeys.BACKUP_EXCLUDE_TOPICS);
+        return context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS);
     }
 
     private PointStep begin(boolean isFull) throws IOException {
@@ -90,7 +90,7 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         if (isFull)
             step.clearParentAttempt();
         step.setAttempt(context.broker().randomness().nextLong()).setExcludedTopics(excludedTopics())
-                .setMaxPauseMs(context.setting(BackupKeys.BACKUP_COMMIT_PAUSE_MAX_MS));
+                .setMaxPauseMs(context.config(BackupKeys.BACKUP_COMMIT_PAUSE_MAX_MS));
         context.change(job,
                 BackupChange.newBuilder().setBegin(PointAttempt.newBuilder().setNewest(state.getNewest())
                         .setAttempt(PointIdentity.newBuilder().setHistory(step.getHistory())

@@ -52,7 +52,7 @@ public final class PointSchedule {
     public PointSchedule(BackupContext context) {
         this.context = context;
         brokers = new BrokerSteps(context);
-        cipher = context.setting(BackupKeys.BACKUP_PASSPHRASE).map(SecretCipher::new);
+        cipher = context.config(BackupKeys.BACKUP_PASSPHRASE).map(SecretCipher::new);
         backoff = new Backoff(context.broker().randomness(), FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
         startedMs = context.clock().monotonicMs();
         notBeforeMs = startedMs;
@@ -77,7 +77,7 @@ public final class PointSchedule {
         ClusterImage image = context.image();
         if (coordinatorId() != context.brokerId() || context.clock().monotonicMs() < notBeforeMs)
             return false;
-        return image.backup().hasNewest() ? ageMs() >= context.setting(BackupKeys.BACKUP_INTERVAL_MS)
+        return image.backup().hasNewest() ? ageMs() >= context.config(BackupKeys.BACKUP_INTERVAL_MS)
                 : image.topics().all().stream().anyMatch(each -> !Topic.isInternal(each.name())
                         && !image.mirrors().isBeingRestored(each.id()));
     }
@@ -110,7 +110,7 @@ public final class PointSchedule {
         problem = "";
         backoff.reset();
         // Limits the rate of points even if the wall clock is wrong.
-        notBeforeMs = beganMs + Math.min(context.setting(BackupKeys.BACKUP_INTERVAL_MS), Integer.MAX_VALUE);
+        notBeforeMs = beganMs + Math.min(context.config(BackupKeys.BACKUP_INTERVAL_MS), Integer.MAX_VALUE);
         expire(job, PointName.of(point));
         BackupResponse.Builder response = BackupResponse.newBuilder()
                 .addPoints(PointCatalog.summaryOf(point));
@@ -136,7 +136,7 @@ public final class PointSchedule {
     }
 
     private void expire(BackupJob job, PointName newest) {
-        long retentionMs = context.setting(BackupKeys.BACKUP_RETENTION_MS);
+        long retentionMs = context.config(BackupKeys.BACKUP_RETENTION_MS);
         if (retentionMs < 0 || context.clock().monotonicMs() < nextExpiryMs)
             return;
         job.enter("Deleting expired points", 0);

@@ -91,7 +91,7 @@ public final class RestoreRun {
         if (point.getOmittedSecretCount() > 0)
             throw new IOException(StoredSettings.NO_SECRETS + remedy);
         return Stream.concat(stored.plain().stream(),
-                stored.secrets(context.setting(BackupKeys.BACKUP_PASSPHRASE))
+                stored.secrets(context.config(BackupKeys.BACKUP_PASSPHRASE))
                         .orElseThrow(() -> new IOException(StoredSettings.WRONG_PASSPHRASE + remedy))
                         .stream())
                 .toList();

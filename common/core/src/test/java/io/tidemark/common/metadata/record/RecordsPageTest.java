@@ -36,7 +36,7 @@ class RecordsPageTest {
                                     field.getName())));
         }
         assertThat(page.lines().filter(line -> line.startsWith("| ") && line.contains("`"))
-                .filter(line -> !line.matches(".*Since [123]\\..*") && !line.contains("Never written.")))
+                .filter(line -> !line.matches(".*Since [1-4]\\..*") && !line.contains("Never written.")))
                 .isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.Part;
 import io.tidemark.testing.bench.ProcessCost;
 import io.tidemark.testing.bench.Stopwatch;
+import io.tidemark.testing.bench.host.NodeHeap;
 import io.tidemark.testing.bench.host.SystemSync;
 import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.bench.load.ProduceLoad;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -42,14 +44,16 @@ public final class RestoreSpeedPart implements Part {
         try (SeaweedBucket bucket = new SeaweedBucket(directory.resolve("weed"), "127.0.0.1")) {
             backUp(directory, bucket, "small", MEGABYTES / 10, new Figures());
             backUp(directory, bucket, "large", MEGABYTES, figures);
-            Restore small = restore(directory, bucket, "small", MEGABYTES / 10);
+
             Restore large = restore(directory, bucket, "large", MEGABYTES);
             double downloadMbPerS = MEGABYTES / downloadSeconds(directory, bucket, "large");
             figures.put("restore_mb_per_s", large.mbPerS());
             figures.put("download_mb_per_s", downloadMbPerS);
             figures.put("restore_to_download_ratio", large.mbPerS() / downloadMbPerS);
             figures.put("restore_peak_rss_mb", large.peakMegabytes());
-            figures.put("restore_memory_ratio", large.peakMegabytes() / small.peakMegabytes());
+            double liveBytes = peakLiveBytes(directory, bucket, "large");
+            figures.put("restore_live_heap_mb", liveBytes / 1e6);
+            figures.put("restore_live_heap_ratio", liveBytes / peakLiveBytes(directory, bucket, "small"));
         }
     }
 
@@ -92,6 +96,21 @@ public final class RestoreSpeedPart implements Part {
             InProcessCommand.run(node, "backup", "restore");
             SystemSync.sync(directory);
             return new Restore(megabytes / time.stop().wallS(), peakMegabytes(node.process(1).pid()));
+        }
+    }
+
+    /** A restore of its own, since each sample stops the node. The resident size would count garbage too. */
+    private static double peakLiveBytes(Path directory, SeaweedBucket bucket, String prefix)
+            throws Exception {
+        try (TidemarkCluster node = node(directory, bucket, prefix)) {
+            node.startAll();
+            CompletableFuture<Void> restore = CompletableFuture
+                    .runAsync(() -> InProcessCommand.run(node, "backup", "restore"));
+            long peak = 0;
+            while (!restore.isDone())
+                peak = Math.max(peak, NodeHeap.liveBytes(node.process(1).pid()));
+            restore.get();
+            return (double) peak;
         }
     }
 

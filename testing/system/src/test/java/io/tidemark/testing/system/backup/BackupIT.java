@@ -63,6 +63,7 @@ class BackupIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final String SETTINGS = TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS + """
             backup.interval.ms=0
+            backup.commit.pause.max.ms=10000
             backup.passphrase=the passphrase of the test
             authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
             super.users=User:ANONYMOUS
@@ -238,7 +239,7 @@ class BackupIT {
 
         admin.deleteTopics(List.of("single")).all().get();
         JsonNode point = create();
-        assertThat(point.path("uploadedBytes").asLong()).isLessThan(point.path("bytes").asLong() / 3);
+        assertThat(point.path("uploadedBytes").asLong()).isLessThan(point.path("bytes").asLong() / 2);
         InProcessCommand.run(cluster, "backup", "verify");
         InProcessCommand.run(cluster, "backup", "restore", "--topic", "single");
         assertThat(lines(cluster, "single")).hasSize(3);

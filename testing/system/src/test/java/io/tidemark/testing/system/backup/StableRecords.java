@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -21,7 +22,7 @@ final class StableRecords {
 
     private StableRecords() {}
 
-    /** Returns all records up to the last stable offsets, by partition and offset. */
+    /** Returns all records up to the high watermarks, by partition and offset. */
     static List<ConsumerRecord<String, String>> of(String servers, String topic) {
         try (var consumer = new KafkaConsumer<>(Map.<String, Object>of("bootstrap.servers", servers,
                 "isolation.level", "read_committed",
@@ -29,7 +30,7 @@ final class StableRecords {
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(consumer.partitionsFor(topic).stream()
                     .map(each -> new TopicPartition(topic, each.partition())).toList());
-            Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
+            Map<TopicPartition, Long> ends = highWatermarks(servers, consumer.assignment());
             List<ConsumerRecord<String, String>> records = new ArrayList<>();
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (ends.entrySet().stream()
@@ -39,6 +40,14 @@ final class StableRecords {
             }
             records.sort(Comparator.comparingInt(ConsumerRecord::partition));
             return records;
+        }
+    }
+
+    /** The last stable offsets would hide records until a restored leader has aborted the open transactions. */
+    private static Map<TopicPartition, Long> highWatermarks(String servers, Set<TopicPartition> partitions) {
+        try (var consumer = new KafkaConsumer<>(Map.<String, Object>of("bootstrap.servers", servers),
+                new StringDeserializer(), new StringDeserializer())) {
+            return consumer.endOffsets(partitions);
         }
     }
 

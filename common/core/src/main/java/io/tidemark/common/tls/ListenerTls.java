@@ -93,7 +93,8 @@ public final class ListenerTls {
         try {
             return TlsContexts.of(settings, loaded.keystore(), loaded.truststore(), peers);
         } catch (NoSuchProviderException e) {
-            throw new IOException("Failed to use the ssl.provider of the listener %s: %s.".formatted(settings.listener(), e.getMessage()), e);
+            throw new IOException("Failed to use the ssl.provider of the listener %s: %s."
+                    .formatted(settings.listener(), e.getMessage()), e);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw unusable(settings, e);
         }

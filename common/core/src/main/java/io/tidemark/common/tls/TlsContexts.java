@@ -89,13 +89,17 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
     }
 
     /** Fails if BoringSSL would ignore a setting, or accept a client that Java's engine can be told to refuse. */
-    private static void requireBoringSsl(TlsSettings settings, @Nullable String reasonForJava, boolean checksClients)
+    private static void requireBoringSsl(TlsSettings settings, @Nullable String reasonForJava,
+            boolean checksClients)
             throws GeneralSecurityException {
         if (reasonForJava != null)
-            throw new NoSuchProviderException("BoringSSL does not work, since " + reasonForJava + "; remove ssl.provider");
+            throw new NoSuchProviderException(
+                    "BoringSSL does not work, since " + reasonForJava + "; remove ssl.provider");
         if (checksClients && !protocols(settings, enabledInJava()).equals(List.of("TLSv1.3")))
-            throw new NoSuchProviderException("BoringSSL would let clients of TLS 1.2 sign with SHA-1; set listener.name."
-                    + settings.listener().toLowerCase(Locale.ROOT) + ".ssl.enabled.protocols=TLSv1.3, or remove ssl.provider");
+            throw new NoSuchProviderException(
+                    "BoringSSL would let clients of TLS 1.2 sign with SHA-1; set listener.name."
+                            + settings.listener().toLowerCase(Locale.ROOT)
+                            + ".ssl.enabled.protocols=TLSv1.3, or remove ssl.provider");
     }
 
     private static String javaProvider(TlsSettings settings) {
@@ -119,7 +123,8 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
         if (!settings.list(SslConfigs.SSL_CIPHER_SUITES_CONFIG).isEmpty())
             return "ssl.cipher.suites is set";
         boolean doKeysSuit = StoreCertificates.suitBoringSsl(certificates.own())
-                && (peers == ListenerPeers.CLIENTS || StoreCertificates.suitBoringSsl(certificates.trusted()));
+                && (peers == ListenerPeers.CLIENTS
+                        || StoreCertificates.suitBoringSsl(certificates.trusted()));
         return doKeysSuit ? null : "a certificate in the stores has another key than RSA, P-256 or P-384";
     }
 

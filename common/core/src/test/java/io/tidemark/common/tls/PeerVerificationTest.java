@@ -343,7 +343,9 @@ class PeerVerificationTest {
     @ValueSource(strings = {"", "ssl.enabled.protocols=TLSv1.3\nssl.cipher.suites=TLS_AES_256_GCM_SHA384"})
     void choosingBoringSslStopsTheNodeIfItWouldCheckLess(String settings) {
         assertThatThrownBy(() -> load(config("ssl.provider=BoringSSL\n" + settings), ListenerPeers.CLIENTS))
-                .hasMessageContaining(settings.isEmpty() ? "listener.name.secure.ssl.enabled.protocols" : "ssl.cipher.suites is set").hasMessageEndingWith("remove ssl.provider.");
+                .hasMessageContaining(settings.isEmpty() ? "listener.name.secure.ssl.enabled.protocols"
+                        : "ssl.cipher.suites is set")
+                .hasMessageEndingWith("remove ssl.provider.");
     }
 
     @Test

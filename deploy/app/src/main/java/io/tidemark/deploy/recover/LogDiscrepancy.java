@@ -6,7 +6,8 @@ enum LogDiscrepancy {
             "Topics that only the logs know are served again, without their configs and with unlimited"
                     + " retention. Set their configs, or delete those that were deleted on purpose"),
 
-    DELETED("deleted", "Topics were deleted since. 'tidemark topics undelete' brings them back, until you confirm"),
+    DELETED("deleted",
+            "Topics were deleted since. 'tidemark topics undelete' brings them back, until you confirm"),
     UNDELETED("undeleted", "Topics were undeleted since, and are served"),
     NEW_PARTITION("newPartition", "Partitions that only the logs know are served again"),
 

@@ -49,7 +49,8 @@ final class MissedDeletions {
         List<PastDeletion> deletions = image.deletions().of(id);
         if (topic != null)
             return log.isKept() || !deletions.isEmpty() ? topic.name() : log.id().topic();
-        boolean hasMissedPurge = !deletions.isEmpty() && log.highestEpoch() <= deletions.getLast().getLeaderEpoch();
+        boolean hasMissedPurge = !deletions.isEmpty()
+                && log.highestEpoch() <= deletions.getLast().getLeaderEpoch();
         return log.isKept() || hasMissedPurge ? null : log.id().topic();
     }
 
@@ -63,7 +64,8 @@ final class MissedDeletions {
     /** Only releases that keep topics rename logs; under a lower level, another name is a conflict. */
     private boolean hasLeftItsName(TopicImage topic) {
         List<StoredLog> logs = logsById.getOrDefault(topic.id(), List.of());
-        return image.features().level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_DELETED_TOPICS && !logs.isEmpty()
+        return image.features().level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_DELETED_TOPICS
+                && !logs.isEmpty()
                 && logs.stream().allMatch(each -> each.isKept() || !each.id().topic().equals(topic.name()));
     }
 
@@ -77,7 +79,8 @@ final class MissedDeletions {
     /** A broker that has only missed the deletion has its log under the old name, and in an old epoch. */
     private void undeleteIfUsed(KeptTopic kept) {
         logsById.getOrDefault(kept.id(), List.of()).stream()
-                .filter(each -> !each.isKept() && (each.highestEpoch() > kept.leaderEpoch() || !image.deletions().formerlyNamed(each.id().topic()).contains(kept.id())))
+                .filter(each -> !each.isKept() && (each.highestEpoch() > kept.leaderEpoch()
+                        || !image.deletions().formerlyNamed(each.id().topic()).contains(kept.id())))
                 .max(Comparator.comparingInt(StoredLog::highestEpoch))
                 .ifPresent(newest -> undelete(kept, newest.id().topic()));
     }
@@ -88,9 +91,11 @@ final class MissedDeletions {
             return;
         }
         apply(MetadataRecord.newBuilder().setTopicUndeleted(
-                TopicUndeleted.newBuilder().setTopicId(UuidValues.of(kept.id())).setName(name).setAtMs(atMs)));
+                TopicUndeleted.newBuilder().setTopicId(UuidValues.of(kept.id())).setName(name)
+                        .setAtMs(atMs)));
         MirroredTopicChanged mirrored = kept.event().getMirrored();
-        boolean rejoinsMirror = name.equals(kept.name()) && image.mirrors().mirror(mirrored.getMirror()) != null;
+        boolean rejoinsMirror = name.equals(kept.name())
+                && image.mirrors().mirror(mirrored.getMirror()) != null;
         if (kept.event().hasMirrored())
             apply(MetadataRecord.newBuilder().setMirroredTopicChanged(
                     rejoinsMirror ? mirrored : mirrored.toBuilder().clearMirror().setPromoted(true).build()));

@@ -40,7 +40,9 @@ final class RecoveryPlan {
         this.reports = reports;
         topics = new TopicReconciliation(reports);
         id = reports.recoveryId();
-        ClusterImage revised = FoundMetadata.of(Path.of(reports.metadata().origin()), reports.metadata().writtenMs(), topics.image()).image(this::revise);
+        ClusterImage revised = FoundMetadata
+                .of(Path.of(reports.metadata().origin()), reports.metadata().writtenMs(), topics.image())
+                .image(this::revise);
         List<MetadataRecord.Builder> additions = new ArrayList<>(topics.additions());
         reports.voters().forEach(each -> additions.add(MetadataRecord.newBuilder().setVoterAdded(each)));
         additions.addAll(List.of(barrier(), producerIds(), unconfirmed()));
@@ -90,7 +92,8 @@ final class RecoveryPlan {
     private static void reviseKept(TopicKept.Builder topic) {
         topic.clearSuspicions();
         if (topic.hasMirrored())
-            topic.getMirroredBuilder().getBoundsBuilderList().forEach(MirrorBounds.Builder::clearTruncationOffset);
+            topic.getMirroredBuilder().getBoundsBuilderList()
+                    .forEach(MirrorBounds.Builder::clearTruncationOffset);
     }
 
     /** With another epoch and incarnation, a process that still runs cannot continue its session. */

@@ -96,7 +96,8 @@ final class TopicReconciliation {
         TopicImage topic = Objects.requireNonNull(deletions.topic(UuidValues.toUuid(was.getTopicId())));
         TopicLogs logs = logsByName.getOrDefault(topic.name(), Map.of()).get(topic.id());
         Map<Integer, StoredLog> holders = logs == null ? Map.of() : logs.of(was.getPartition());
-        String name = (topics.topic(topic.id()) == null ? "deleted " : "") + topic.name() + "-" + was.getPartition();
+        String name = (topics.topic(topic.id()) == null ? "deleted " : "") + topic.name() + "-"
+                + was.getPartition();
         if (was.getAddingReplicasCount() + was.getRemovingReplicasCount() > 0)
             note(LogDiscrepancy.REASSIGNING, name);
         return leaderless(name, was, replicas(name, was.getReplicasList(), holders), holders);

@@ -47,7 +47,8 @@ class RecoveryPlanTest {
     @Test
     void countersRiseAboveAllThatWereUsedAndNoReplicaIsTrusted() throws Exception {
         log("t", TOPIC, 0, 0, 1);
-        logsOf(2).add(new StoredLog(new TopicIdPartition(TOPIC, 0, "t"), 4_000, 9, 5_000, 7_000_000_000L, false));
+        logsOf(2).add(
+                new StoredLog(new TopicIdPartition(TOPIC, 0, "t"), 4_000, 9, 5_000, 7_000_000_000L, false));
 
         ClusterImage image = plan().image();
 
@@ -211,7 +212,8 @@ class RecoveryPlanTest {
 
     private void log(String topic, Uuid id, int partition, int epoch, int... brokers) {
         for (int each : brokers)
-            logsOf(each).add(new StoredLog(new TopicIdPartition(id, partition, topic), epoch, 10, epoch, -1, false));
+            logsOf(each).add(
+                    new StoredLog(new TopicIdPartition(id, partition, topic), epoch, 10, epoch, -1, false));
     }
 
     private List<StoredLog> logsOf(int broker) {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * A log in the directory of a stopped broker. Its end is read from the last batch headers, so the broker's start may
@@ -84,7 +83,8 @@ public record StoredLog(TopicIdPartition id, int lastEpoch, long endOffset, int 
                     break;
             }
         }
-        return new StoredLog(id, lastEpoch, endOffset, Math.max(lastEpoch, checkpointedEpoch(disk, log)), producerId, isKept);
+        return new StoredLog(id, lastEpoch, endOffset, Math.max(lastEpoch, checkpointedEpoch(disk, log)),
+                producerId, isKept);
     }
 
     /** Leaves the scanner at the start if the index does not match the segment, as after a power failure. */

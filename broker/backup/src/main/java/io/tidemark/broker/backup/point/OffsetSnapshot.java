@@ -13,6 +13,7 @@ import io.tidemark.broker.backup.store.SavedOffsets;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.CommittedState;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.committed.OffsetTable;
+import io.tidemark.broker.group.offset.OffsetPlaces;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PartitionSet;
@@ -20,8 +21,8 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.metadata.image.TopicsImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,16 +38,16 @@ import org.apache.kafka.common.Uuid;
  * The offsets of the groups that this broker coordinates. The coordinators' states are immutable, so taking a snapshot
  * copies nothing.
  *
- * @param topics those of that moment, which resolve the names in the states
+ * @param image that of the same moment, which resolves the names in the states
  */
-record OffsetSnapshot(List<CommittedState<GroupsState>> coordinators, TopicsImage topics) {
+record OffsetSnapshot(List<CommittedState<GroupsState>> coordinators, ClusterImage image) {
     /** So many offsets fit into one batch of a coordinator, even with the longest metadata. */
     private static final int MAX_ENTRIES = 64;
 
     static OffsetSnapshot take(BackupJob job, GroupCoordinators groups, BackupContext context)
             throws IOException {
         List<CommittedState<GroupsState>> states = CutSources.query(job, groups::committedStates);
-        return new OffsetSnapshot(states, context.image().topics());
+        return new OffsetSnapshot(states, context.image());
     }
 
     List<LedPartition> partitions() {
@@ -66,8 +67,8 @@ record OffsetSnapshot(List<CommittedState<GroupsState>> coordinators, TopicsImag
 
     private Stream<SavedOffsets> offsetsOf(String group, OffsetTable offsets, Set<Uuid> saved) {
         Map<Uuid, List<SavedOffsets.Entry>> byTopic = new TreeMap<>();
-        offsets.forEach((partition, committed) -> {
-            TopicImage topic = topics.topic(partition.topic());
+        new OffsetPlaces(image).view(group, offsets).forEach((partition, committed) -> {
+            TopicImage topic = image.topics().topic(partition.topic());
             if (topic != null && saved.contains(topic.id())
                     && (committed.topicId().equals(topic.id()) || committed.topicId().equals(Uuid.ZERO_UUID)))
                 byTopic.computeIfAbsent(topic.id(), _ -> new ArrayList<>())

@@ -11,6 +11,7 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigChanged;
 import io.tidemark.common.metadata.record.ConfigEntry;
@@ -92,6 +93,7 @@ record SavedMetadata(NodeConfig node, ClusterImage image) {
             if (resource.type() == ConfigResourceType.TOPIC || resource.type() == ConfigResourceType.BROKER)
                 return;
             List<ConfigEntry> entries = configs.entries().values().stream()
+                    .filter(each -> !each.getKey().equals(QuorumRecovery.UNCONFIRMED_CONFIG))
                     .filter(each -> isSecret(resource, each.getKey()) == areSecret).toList();
             if (!entries.isEmpty())
                 records.add(MetadataRecord.newBuilder().setConfigChanged(

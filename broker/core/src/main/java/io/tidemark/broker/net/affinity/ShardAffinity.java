@@ -64,7 +64,8 @@ public final class ShardAffinity {
     }
 
     public void onMoved(EventLoopShard newHost) {
-        stayUntilMs = clock.monotonicMs() + (policy.isOverloaded(host, newHost) ? Backoff.doubledMs(FIRST_RETREAT_MS, MAX_RETREAT_MS, retreats++) : MIN_STAY_MS);
+        stayUntilMs = clock.monotonicMs() + (policy.isOverloaded(host, newHost)
+                ? Backoff.doubledMs(FIRST_RETREAT_MS, MAX_RETREAT_MS, retreats++) : MIN_STAY_MS);
         host = newHost;
     }
 }

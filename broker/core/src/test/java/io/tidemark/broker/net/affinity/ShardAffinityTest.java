@@ -84,7 +84,8 @@ class ShardAffinityTest {
     @Test
     void aConnectionLeavesAnOverloadedShardAndStaysAwayEverLonger() {
         VotingConnection client = new VotingConnection().use(1);
-        for (long awayMs : List.of(ShardAffinity.FIRST_RETREAT_MS, 15_000, 30_000, 60_000, ShardAffinity.MAX_RETREAT_MS)) {
+        for (long awayMs : List.of(ShardAffinity.FIRST_RETREAT_MS, 15_000, 30_000, 60_000,
+                ShardAffinity.MAX_RETREAT_MS)) {
             client.moves.clear();
             utilization[1] = 0.95;
             scheduler.runForMs(ShardAffinity.MIN_STAY_MS, 1);

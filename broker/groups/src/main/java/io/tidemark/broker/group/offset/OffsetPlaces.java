@@ -32,7 +32,7 @@ public record OffsetPlaces(ClusterImage image, Map<String, Uuid> deletedByName) 
     /** @param to null if the topic is purged */
     private record OffsetMove(TopicPartition from, @Nullable TopicPartition to, CommittedOffset offset) {}
 
-    OffsetPlaces(ClusterImage image) {
+    public OffsetPlaces(ClusterImage image) {
         this(image, Map.of());
     }
 
@@ -54,7 +54,7 @@ public record OffsetPlaces(ClusterImage image, Map<String, Uuid> deletedByName) 
     }
 
     /** Returns a group's offsets as they are after all moves. */
-    OffsetTable view(String groupId, OffsetTable stored) {
+    public OffsetTable view(String groupId, OffsetTable stored) {
         if (image.deletions().histories().isEmpty())
             return stored;
         OffsetTable view = stored;

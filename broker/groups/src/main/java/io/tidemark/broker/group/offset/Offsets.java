@@ -39,7 +39,8 @@ public final class Offsets {
         this.deletions = new OffsetDeletions(members);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
                 new OffsetRetention(settings.offsetsRetentionMs(), members,
-                        isMirrored.or(id -> images.get().deletions().isKept(id) || QuorumRecovery.isUnconfirmed(images.get()))));
+                        isMirrored.or(id -> images.get().deletions().isKept(id)
+                                || QuorumRecovery.isUnconfirmed(images.get()))));
     }
 
     public OffsetCommits commits() {

@@ -161,7 +161,8 @@ final class PartitionStates {
         StoredStates states = group.states();
         ClusterImage image = metadata.get();
         Set<Uuid> obsolete = new HashSet<>(states.all().topicIds());
-        obsolete.removeIf(each -> image.topics().topic(each) != null || image.deletions().isKept(each) || QuorumRecovery.isUnconfirmed(image));
+        obsolete.removeIf(each -> image.topics().topic(each) != null || image.deletions().isKept(each)
+                || QuorumRecovery.isUnconfirmed(image));
         obsolete.addAll(states.deleting());
         if (obsolete.isEmpty())
             return;

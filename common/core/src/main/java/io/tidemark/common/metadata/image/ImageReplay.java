@@ -131,7 +131,8 @@ public final class ImageReplay {
         if (sequenceAtEnd != UNCHANGED)
             quorum = quorum.withNextSequence(sequenceAtEnd);
         TopicsReplay.Finished finished = topics.finished();
-ClusterImage after = new ClusterImage(endOffset, formed, backup, brokers, finished.image(), configs, quotas, access, features, producerIds, quorum, mirrors, deletions, unknown);
+        ClusterImage after = new ClusterImage(endOffset, formed, backup, brokers, finished.image(), configs,
+                quotas, access, features, producerIds, quorum, mirrors, deletions, unknown);
         return new ClusterDelta(before, after, finished.deltas(), changed);
     }
 

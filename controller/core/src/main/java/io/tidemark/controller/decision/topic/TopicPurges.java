@@ -51,8 +51,9 @@ public final class TopicPurges implements Sweep {
         UuidValue id = UuidValues.of(topic.id());
         MirroredTopicChanged mirrored = image.mirrors().topic(topic.id());
         // Coordinators start anew on the successor of an internal topic, so its old state must never return.
+        // An unfinished restore would return as if it were complete.
         if (image.features().level(KnownFeatures.METADATA_VERSION) < KnownFeatures.WITH_DELETED_TOPICS
-                || Topic.isInternal(topic.name())
+                || Topic.isInternal(topic.name()) || image.mirrors().isBeingRestored(topic.id())
                 || settings(image, context.config())
                         .currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS) == 0)
             return MetadataRecord.newBuilder().setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id))

@@ -11,6 +11,7 @@ import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MarkerKept;
+import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.PastDeletion;
 import io.tidemark.common.metadata.record.TopicHistory;
@@ -176,9 +177,20 @@ class ChangeDeletedTopicTest {
 
     @Test
     void nothingIsPurgedWhileARecoveryIsUnconfirmed() {
-        image = ClusterImage.EMPTY.replay(Events.recovered(1), 1).after().replay(Events.topic(id, "orders")).replay(Events.topicKept(id, 1));
+        image = ClusterImage.EMPTY.replay(Events.recovered(1), 1).after().replay(Events.topic(id, "orders"))
+                .replay(Events.topicKept(id, 1));
         run(new TopicPurges(Long.MAX_VALUE));
         assertThat(image.deletions().isKept(id)).isTrue();
+    }
+
+    @Test
+    void anUnfinishedRestoreIsNotKept() {
+        MetadataRecord.Builder restoring = Events.mirrored(id, "", false).toBuilder();
+        restoring.getMirroredTopicChangedBuilder().setRestorePoint("history/1");
+        image = image.replay(restoring.build());
+        delete("orders");
+        assertThat(image.topics().size()).isZero();
+        assertThat(image.deletions()).isEqualTo(DeletionsImage.EMPTY);
     }
 
     @Test

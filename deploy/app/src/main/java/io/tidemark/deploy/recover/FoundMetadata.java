@@ -45,15 +45,33 @@ record FoundMetadata(String origin, long writtenMs, long recoveryId, int epoch, 
 
     /** Decodes the image, and passes each record through a function. */
     ClusterImage image(UnaryOperator<MetadataRecord> change) throws CommandException {
+        return image(List.of(), change);
+    }
+
+    /** @param first records that are replayed as they are, before those of the image */
+    ClusterImage image(List<MetadataRecord> first, UnaryOperator<MetadataRecord> change)
+            throws CommandException {
         try {
             ImageReader reader = new ImageReader();
-            for (MetadataRecord each : MetadataBatch.parseFrom(records).getRecordsList())
-                reader.accept(change.apply(each));
+            for (MetadataRecord each : MetadataBatch.parseFrom(records).getRecordsList()) {
+                reader.accept(
+                        each.hasSnapshotFooter() ? countingAlso(each, first.size()) : change.apply(each));
+                if (each.hasSnapshotHeader()) {
+                    for (MetadataRecord added : first)
+                        reader.accept(added);
+                }
+            }
             return reader.finish();
         } catch (InvalidProtocolBufferException | MalformedSnapshot e) {
             throw new CommandException("The metadata from " + origin + " cannot be used: " + e.getMessage(),
                     e);
         }
+    }
+
+    private static MetadataRecord countingAlso(MetadataRecord footer, int added) {
+        MetadataRecord.Builder now = footer.toBuilder();
+        now.getSnapshotFooterBuilder().setRecords(footer.getSnapshotFooter().getRecords() + added);
+        return now.build();
     }
 
     /** Whether the two share no voter, as when controllers with empty disks have formed a cluster with the same id. */

@@ -9,6 +9,8 @@ enum LogDiscrepancy {
     DELETED("deleted",
             "Topics were deleted since. 'tidemark topics undelete' brings them back, until you confirm"),
     UNDELETED("undeleted", "Topics were undeleted since, and are served"),
+    MAYBE_UNDELETED("maybeUndeleted",
+            "Topics stay deleted, but some logs suggest an undelete. If you need them, undelete them before you confirm"),
     NEW_PARTITION("newPartition", "Partitions that only the logs know are served again"),
 
     MOVED("moved", "Partitions get the replicas where their logs are"),

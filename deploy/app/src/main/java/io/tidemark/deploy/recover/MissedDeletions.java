@@ -3,6 +3,7 @@ package io.tidemark.deploy.recover;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
@@ -15,14 +16,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** Applies to a stale image the deletions and undeletes that the brokers' logs show. Neither removes a record. */
 final class MissedDeletions {
     private final Map<Uuid, List<StoredLog>> logsById;
+    private final Map<String, Set<Uuid>> idsByUsedName;
     private final long atMs;
     private final BiConsumer<LogDiscrepancy, String> findings;
     private ClusterImage image;
@@ -32,9 +36,15 @@ final class MissedDeletions {
         image = reports.image();
         atMs = reports.metadata().writtenMs();
         logsById = reports.logs().collect(Collectors.groupingBy(each -> each.id().topicId()));
+        idsByUsedName = reports.logs().filter(each -> !each.isKept()).map(StoredLog::id)
+                .collect(Collectors.groupingBy(TopicIdPartition::topic,
+                        Collectors.mapping(TopicIdPartition::topicId, Collectors.toSet())));
         // Deletions come first, since an undeleted topic may have taken the name of a deleted one.
-        image.topics().all().stream().filter(this::hasLeftItsName).forEach(this::keep);
+        List<TopicImage> deleted = image.topics().all().stream().filter(this::hasLeftItsName).toList();
+        deleted.forEach(this::keep);
         image.deletions().kept().forEach(this::undeleteIfUsed);
+        deleted.stream().filter(each -> image.deletions().isKept(each.id()))
+                .forEach(each -> findings.accept(LogDiscrepancy.DELETED, each.name()));
     }
 
     ClusterImage image() {
@@ -61,11 +71,20 @@ final class MissedDeletions {
         return kept == null ? image.topics().topic(id) : kept.topic();
     }
 
+    /** Whether a topic that has logs was both created and deleted after the image, and can be kept. */
+    boolean wasCreatedAndDeleted(Uuid id) {
+        return keepsTopics() && topic(id) == null && !image.deletions().isPurged(id)
+                && logsById.getOrDefault(id, List.of()).stream().allMatch(StoredLog::isKept);
+    }
+
+    private boolean keepsTopics() {
+        return image.features().level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_DELETED_TOPICS;
+    }
+
     /** Only releases that keep topics rename logs; under a lower level, another name is a conflict. */
     private boolean hasLeftItsName(TopicImage topic) {
         List<StoredLog> logs = logsById.getOrDefault(topic.id(), List.of());
-        return image.features().level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_DELETED_TOPICS
-                && !logs.isEmpty()
+        return keepsTopics() && !logs.isEmpty()
                 && logs.stream().allMatch(each -> each.isKept() || !each.id().topic().equals(topic.name()));
     }
 
@@ -73,7 +92,6 @@ final class MissedDeletions {
         TopicKept.Builder event = TopicKept.newBuilder().setTopicId(UuidValues.of(topic.id())).setAtMs(atMs);
         Optional.ofNullable(image.mirrors().topic(topic.id())).ifPresent(event::setMirrored);
         apply(MetadataRecord.newBuilder().setTopicKept(event));
-        findings.accept(LogDiscrepancy.DELETED, topic.name());
     }
 
     /** A broker that has only missed the deletion has its log under the old name, and in an old epoch. */
@@ -82,7 +100,27 @@ final class MissedDeletions {
                 .filter(each -> !each.isKept() && (each.highestEpoch() > kept.leaderEpoch()
                         || !image.deletions().formerlyNamed(each.id().topic()).contains(kept.id())))
                 .max(Comparator.comparingInt(StoredLog::highestEpoch))
-                .ifPresent(newest -> undelete(kept, newest.id().topic()));
+                .ifPresentOrElse(newest -> undelete(kept, newest.id().topic()),
+                        () -> undeleteIfInPlace(kept));
+    }
+
+    /**
+     * Until its next record, an undeleted log looks like one whose broker has missed the deletion. If all logs look so,
+     * the topic is served: the operator can repeat a deletion, but cannot undo the purge that follows it.
+     */
+    private void undeleteIfInPlace(KeptTopic kept) {
+        List<StoredLog> logs = logsById.getOrDefault(kept.id(), List.of());
+        if (logs.stream().allMatch(StoredLog::isKept))
+            return;
+        int replicas = 0;
+        for (PartitionImage each : kept.topic().partitions())
+            replicas += each.replicas().size();
+        String name = logs.getFirst().id().topic();
+        if (logs.size() >= replicas && Set.of(kept.id()).equals(idsByUsedName.get(name))
+                && logs.stream().allMatch(each -> !each.isKept() && each.id().topic().equals(name)))
+            undelete(kept, name);
+        else
+            findings.accept(LogDiscrepancy.MAYBE_UNDELETED, kept.name());
     }
 
     private void undelete(KeptTopic kept, String name) {

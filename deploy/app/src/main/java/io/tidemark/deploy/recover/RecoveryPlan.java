@@ -42,7 +42,7 @@ final class RecoveryPlan {
         id = reports.recoveryId();
         ClusterImage revised = FoundMetadata
                 .of(Path.of(reports.metadata().origin()), reports.metadata().writtenMs(), topics.image())
-                .image(this::revise);
+                .image(topics.deletedAdditions(), this::revise);
         List<MetadataRecord.Builder> additions = new ArrayList<>(topics.additions());
         reports.voters().forEach(each -> additions.add(MetadataRecord.newBuilder().setVoterAdded(each)));
         additions.addAll(List.of(barrier(), producerIds(), unconfirmed()));

@@ -14,6 +14,7 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.TopicCreated;
 import io.tidemark.common.metadata.record.TopicDeleted;
+import io.tidemark.common.metadata.record.TopicKept;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.replication.directory.StoredLog;
 import java.util.ArrayList;
@@ -54,12 +55,18 @@ final class TopicReconciliation {
         Map<Integer, StoredLog> of(int partition) {
             return partitions.getOrDefault(partition, Map.of());
         }
+
+        void add(int brokerId, StoredLog log) {
+            partitions.computeIfAbsent(log.id().partition(), _ -> new TreeMap<>())
+                    .merge(brokerId, log, BinaryOperator.maxBy(StoredLog.BY_LENGTH));
+        }
     }
 
     private final RecoveryReports reports;
     private final MissedDeletions deletions;
     private final TopicsImage topics;
     private final Map<String, Map<Uuid, TopicLogs>> logsByName = new TreeMap<>();
+    private final Map<Uuid, TopicLogs> unservedLogs = new TreeMap<>();
     private final Map<LogDiscrepancy, List<String>> discrepancies = new EnumMap<>(LogDiscrepancy.class);
 
     TopicReconciliation(RecoveryReports reports) {
@@ -75,8 +82,10 @@ final class TopicReconciliation {
         if (name != null)
             logsByName.computeIfAbsent(name, _ -> new TreeMap<>())
                     .computeIfAbsent(log.id().topicId(), id -> new TopicLogs(id, name, new TreeMap<>()))
-                    .partitions().computeIfAbsent(log.id().partition(), _ -> new TreeMap<>())
-                    .merge(brokerId, log, BinaryOperator.maxBy(StoredLog.BY_LENGTH));
+                    .add(brokerId, log);
+        else
+            unservedLogs.computeIfAbsent(log.id().topicId(),
+                    id -> new TopicLogs(id, log.id().topic(), new TreeMap<>())).add(brokerId, log);
     }
 
     /** The image whose partitions are to be reconciled. */
@@ -170,6 +179,27 @@ final class TopicReconciliation {
         return records;
     }
 
+    /**
+     * Returns the records of the topics that were created and deleted since. They must precede the image's topics, which
+     * may have the same names.
+     */
+    List<MetadataRecord> deletedAdditions() {
+        List<MetadataRecord.Builder> records = new ArrayList<>();
+        for (TopicLogs logs : unservedLogs.values()) {
+            if (!deletions.wasCreatedAndDeleted(logs.id()))
+                continue;
+            if (isDense(logs, 0)) {
+                note(LogDiscrepancy.DELETED, logs.name());
+                createTopic(logs, records);
+                records.add(MetadataRecord.newBuilder().setTopicKept(TopicKept.newBuilder()
+                        .setTopicId(UuidValues.of(logs.id())).setAtMs(reports.metadata().writtenMs())));
+            } else {
+                note(LogDiscrepancy.CONFLICT, logs.name() + " with id " + logs.id());
+            }
+        }
+        return records.stream().map(MetadataRecord.Builder::build).toList();
+    }
+
     private static boolean isDense(TopicLogs logs, int first) {
         return logs.partitions().lastKey() - first
                 - logs.partitions().tailMap(first).size() < MAX_MISSING_PARTITIONS;
@@ -191,6 +221,10 @@ final class TopicReconciliation {
                     .removeIf(each -> each.substring(0, each.lastIndexOf('-')).equals(logs.name()));
         }
         note(LogDiscrepancy.NEW_TOPIC, logs.name());
+        createTopic(logs, records);
+    }
+
+    private void createTopic(TopicLogs logs, List<MetadataRecord.Builder> records) {
         records.add(MetadataRecord.newBuilder()
                 .setTopicCreated(
                         TopicCreated.newBuilder().setTopicId(UuidValues.of(logs.id())).setName(logs.name())));

@@ -175,6 +175,57 @@ class RecoveryPlanTest {
     }
 
     @Test
+    void anUndeletedTopicIsServedThoughNobodyHasWrittenToIt() throws Exception {
+        images.put(1, STALE.replay(Events.topicKept(TOPIC, 1)));
+        log("t", TOPIC, 0, 0, 1, 2);
+        assertThat(plan().image().topics().all()).extracting(TopicImage::id).containsExactly(TOPIC);
+        assertThat(plan().discrepancies()).containsOnlyKeys(LogDiscrepancy.UNDELETED);
+
+        log("t", OTHER, 0, 0, 3);
+        assertThat(plan().image().topics().all()).extracting(TopicImage::id).containsExactly(OTHER);
+    }
+
+    @Test
+    void aDeletedTopicOnWhichTheLogsDisagreeIsListed() throws Exception {
+        images.put(1, STALE.replay(Events.topicKept(TOPIC, 1)));
+        log("t", TOPIC, 0, 0, 1);
+        keptLog("t", TOPIC, 0, 2);
+
+        assertThat(plan().image().topics().all()).isEmpty();
+        assertThat(plan().discrepancies()).isEqualTo(Map.of(LogDiscrepancy.MAYBE_UNDELETED, List.of("t")));
+    }
+
+    @Test
+    void aTopicThatHasReturnedUnderAnotherNameIsNotListedAsDeleted() throws Exception {
+        images.put(1, STALE.replay(Events.featureLevel("metadata.version", 4)));
+        log("again", TOPIC, 0, 2, 1, 2);
+
+        assertThat(plan().discrepancies()).isEqualTo(Map.of(LogDiscrepancy.UNDELETED, List.of("again")));
+    }
+
+    @Test
+    void aTopicThatWasCreatedAndDeletedSinceIsKeptBesideItsNamesake() throws Exception {
+        log("t", TOPIC, 0, 0, 1, 2);
+        keptLog("t", OTHER, 0, 2, 3);
+        assertThat(plan().image().deletions().kept()).as("below level 4").isEmpty();
+
+        images.put(1, STALE.replay(Events.featureLevel("metadata.version", 4)));
+        RecoveryPlan plan = plan();
+
+        assertThat(plan.discrepancies()).isEqualTo(Map.of(LogDiscrepancy.DELETED, List.of("t")));
+        assertThat(plan.image().topics().all()).extracting(TopicImage::id).containsExactly(TOPIC);
+        assertThat(plan.image().configs().of(ConfigResource.topic("t")).values()).isEmpty();
+        assertThat(plan.image().deletions().kept()).singleElement().satisfies(kept -> {
+            assertThat(kept.id()).isEqualTo(OTHER);
+            assertThat(kept.brokers()).containsExactly(2, 3);
+            assertThat(kept.config().value("retention.ms")).isEqualTo("-1");
+        });
+
+        keptLog("t", OTHER, TopicReconciliation.MAX_MISSING_PARTITIONS + 2, 2);
+        assertThat(plan().discrepancies()).containsOnlyKeys(LogDiscrepancy.CONFLICT);
+    }
+
+    @Test
     void aBrokerThatHasMissedAPurgeBringsNoTopicBack() throws Exception {
         images.put(1, STALE.replay(Events.topicKept(TOPIC, 1)).replay(Events.record()
                 .setTopicPurged(TopicPurged.newBuilder().setTopicId(UuidValues.of(TOPIC))).build()));
@@ -214,6 +265,11 @@ class RecoveryPlanTest {
         for (int each : brokers)
             logsOf(each).add(
                     new StoredLog(new TopicIdPartition(id, partition, topic), epoch, 10, epoch, -1, false));
+    }
+
+    private void keptLog(String topic, Uuid id, int partition, int... brokers) {
+        for (int each : brokers)
+            logsOf(each).add(new StoredLog(new TopicIdPartition(id, partition, topic), 0, 10, 0, -1, true));
     }
 
     private List<StoredLog> logsOf(int broker) {

@@ -62,11 +62,21 @@ final class BackupClient {
         return progress.getDoneBytes() > 0 ? done : progress.getPhase();
     }
 
-    private BackupResponse ask(BackupRequest request) throws CommandException {
-        NodeStatusResult result = send(request);
+    interface RequestAttempt {
+        NodeStatusResult send() throws CommandException;
+    }
+
+    /** A broker that dies during a request closes the connection, just as one that does not support it. */
+    static NodeStatusResult untilAnswered(RequestAttempt attempt) throws CommandException {
+        NodeStatusResult result = attempt.send();
         for (int attempts = 1; attempts < MAX_ATTEMPTS
-                && result instanceof NodeStatusResult.NotAnswered; attempts++)
-            result = send(request);
+                && !(result instanceof NodeStatusResult.Answered); attempts++)
+            result = attempt.send();
+        return result;
+    }
+
+    private BackupResponse ask(BackupRequest request) throws CommandException {
+        NodeStatusResult result = untilAnswered(() -> send(request));
         if (result instanceof NodeStatusResult.NotAnswered lost)
             throw new CommandException("Broker " + coordinator.id() + " has not responded (" + lost.detail()
                     + "); repeat the command");

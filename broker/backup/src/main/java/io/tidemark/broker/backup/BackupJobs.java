@@ -136,10 +136,11 @@ final class BackupJobs {
                 .setRetentionMs(context.config(BackupKeys.BACKUP_RETENTION_MS))
                 .setStoresSecrets(context.config(BackupKeys.BACKUP_PASSPHRASE).isPresent())
                 .setCoordinatorId(schedule.coordinatorId()).setProblem(schedule.problem())
+                .setNewestAgeMs(schedule.ageMs())
                 .setRestoringTopicCount(image.mirrors().beingRestored().size());
         if (image.backup().hasNewest())
             status.setNewestPoint(PointName.of(image.backup().getNewest()).toString())
-                    .setNewestTimeMs(image.backup().getNewest().getTimeMs()).setNewestAgeMs(schedule.ageMs());
+                    .setNewestTimeMs(image.backup().getNewest().getTimeMs());
         queueOf(BackupRequest.OperationCase.CREATE).running().ifPresent(status::setRunning);
         return status.build();
     }

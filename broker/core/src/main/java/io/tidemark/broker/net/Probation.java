@@ -93,11 +93,13 @@ public final class Probation implements RequestListener, ConnectionReserve.Occup
     }
 
     /** A health check is refused as well, since a node that takes no more clients is not ready. */
-    private static boolean isOfClusterStatus(NodeStatusRequest request) {
+    static boolean isOfClusterStatus(NodeStatusRequest request) {
         NodeStatusRequest.Builder permitted = NodeStatusRequest.newBuilder().setIncludeCluster(true)
                 .addAllTopics(request.getTopicsList());
         if (request.getMirror().hasDescribe())
             permitted.getMirrorBuilder().setDescribe(request.getMirror().getDescribe());
+        if (request.getBackup().hasStatus())
+            permitted.getBackupBuilder().setStatus(true);
         // A newer command may send fields that this node ignores.
         return request.getAllFields().equals(permitted.build().getAllFields());
     }

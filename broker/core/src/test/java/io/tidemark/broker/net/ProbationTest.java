@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.common.status.NodeStatusRequest;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -69,6 +70,15 @@ class ProbationTest {
             assertThat(isServed(broker, ADMIN, listOffsets())).isFalse();
             assertThat(isServed(broker, "", listOffsets())).isFalse();
         }
+    }
+
+    @Test
+    void clusterStatusMayAskForTheStateOfTheBackupButStartsNoJob() {
+        NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder().setIncludeCluster(true);
+        request.getBackupBuilder().setStatus(true);
+        assertThat(Probation.isOfClusterStatus(request.build())).isTrue();
+        request.getBackupBuilder().getCreateBuilder().setFull(true);
+        assertThat(Probation.isOfClusterStatus(request.build())).isFalse();
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.tidemark.common.admin.health.ObservedPartition;
 import io.tidemark.common.admin.health.ObservedQuorum;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorTopicFilter;
+import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,6 +99,7 @@ public final class ClusterReader {
             return request.addAllTopics(topics).build();
         return request
                 .setMirror(MirrorRequest.newBuilder().setDescribe(MirrorTopicFilter.getDefaultInstance()))
+                .setBackup(BackupRequest.newBuilder().setStatus(true))
                 .build();
     }
 

@@ -46,6 +46,9 @@ final class RestorePointCommand extends BackupJobCommand {
     @Option(names = "--skip-secrets", description = "Restore no users, mirrors and secret configs, as when the passphrase is lost.")
     private boolean skipSecrets;
 
+    @Option(names = "--allow-expiry", description = "Restore topics even if retention will delete most of their records at once.")
+    private boolean allowExpiry;
+
     @Option(names = "--dry-run", description = "Show the point and the topics, and change nothing.")
     private boolean dryRun;
 
@@ -58,7 +61,7 @@ final class RestorePointCommand extends BackupJobCommand {
         RestoreArguments.Builder arguments = RestoreArguments.newBuilder()
                 .setSelector(selection.selector(this::usageError))
                 .putAllConfigs(configs).setSkipOffsets(skipOffsets).setSkipSecrets(skipSecrets)
-                .setDryRun(dryRun);
+                .setAllowExpiry(allowExpiry).setDryRun(dryRun);
         Optional.ofNullable(topic).ifPresent(arguments::setTopic);
         Optional.ofNullable(newName).ifPresent(arguments::setNewName);
         Optional.ofNullable(replicationFactor).ifPresent(arguments::setReplicationFactor);

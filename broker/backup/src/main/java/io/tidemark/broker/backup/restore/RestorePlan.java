@@ -9,6 +9,7 @@ import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -42,6 +43,8 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
 
     /** It warns if the point's age is more than this part of a topic's retention time. */
     private static final int EXPIRED_ONE_IN = 10;
+    /** Beyond this part, it refuses. */
+    private static final int MOSTLY_EXPIRED_ONE_IN = 2;
     private static final int MAX_NAMED_TOPICS = 10;
 
     /** @param defaults those of its former brokers */
@@ -65,11 +68,11 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
             return target.getConfigsOrDefault(key.name(), defaults.getOrDefault(key.name(), "")).strip();
         }
 
-        private boolean losesRecordsAfter(long ageMs) {
-            String retentionMs = config(TopicKeys.RETENTION_MS);
+        private boolean losesRecordsAfter(long ageMs, int oneIn) {
             return bytes > 0 && config(TopicKeys.CLEANUP_POLICY).contains("delete")
-                    && retentionMs.matches("\\d{1,18}")
-                    && ageMs > Long.parseLong(retentionMs) / EXPIRED_ONE_IN;
+                    && TopicKeys.RETENTION_MS
+                            .parse(config(TopicKeys.RETENTION_MS)) instanceof Parsed.Good<Long> retentionMs
+                    && retentionMs.value() >= 0 && ageMs > retentionMs.value() / oneIn;
         }
 
         RestoredTopicSummary summary() {
@@ -194,11 +197,28 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
     /** Records keep their timestamps, so retention counts the time since the point too. */
     Optional<String> retentionWarning(long nowMs) {
         List<String> names = unfinished().stream()
-                .filter(each -> each.losesRecordsAfter(nowMs - point.getTimeMs()))
+                .filter(each -> each.losesRecordsAfter(nowMs - point.getTimeMs(), EXPIRED_ONE_IN))
                 .map(each -> each.target().getName()).toList();
         return names.isEmpty() ? Optional.empty() : Optional.of("Retention will delete the records of "
-                + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED_TOPICS)))
-                + (names.size() > MAX_NAMED_TOPICS ? " and other topics" : "")
+                + abbreviate(names)
                 + " that have expired since the point. To keep them, restore with --config retention.ms=-1.");
+    }
+
+    /** Throws if retention would undo most of the restore of a topic. One that has begun may continue. */
+    void requireRetained(long nowMs, ClusterImage image) throws IOException {
+        List<String> names = topics.stream()
+                .filter(each -> each.losesRecordsAfter(nowMs - point.getTimeMs(), MOSTLY_EXPIRED_ONE_IN))
+                .map(each -> each.target().getName()).filter(name -> image.topics().topic(name) == null)
+                .toList();
+        if (!names.isEmpty())
+            throw new IOException("The restore point " + PointName.of(point)
+                    + " is older than half the retention time of " + abbreviate(names)
+                    + ", so most or all of these records may be deleted right after the restore. "
+                    + "Keep them with --config retention.ms=-1, or accept that with --allow-expiry.");
+    }
+
+    private static String abbreviate(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED_TOPICS)))
+                + (names.size() > MAX_NAMED_TOPICS ? " and other topics" : "");
     }
 }

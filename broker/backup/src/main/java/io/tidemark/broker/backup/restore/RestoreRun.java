@@ -66,6 +66,8 @@ public final class RestoreRun {
         ClusterImage image = context.synchronize(job);
         RestorePoint point = new PointSelection(context.catalog(), image).toRestore(arguments);
         RestorePlan plan = RestorePlan.of(context.reader(point.getHistory()), point, arguments, image);
+        if (!arguments.getAllowExpiry())
+            plan.requireRetained(context.clock().wallMs(), image);
         // Once a topic is finished, so are the settings; an operator may have removed some of them since.
         List<MetadataRecord> settings = arguments.hasTopic()
                 || plan.unfinished().size() < plan.topics().size() ? List.of() : readSettings(point);

@@ -3,6 +3,7 @@ package io.tidemark.broker.backup.job;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -44,10 +45,13 @@ public record LeaderAccess(BrokerContext broker, TopicIdPartition id, int leader
         long deadlineMs = broker.clock().monotonicMs() + PATIENCE_MS;
         for (int attempts = 0; broker.clock().monotonicMs() < deadlineMs; attempts++) {
             job.pause(Math.min(attempts, MAX_PAUSE_MS));
-            PartitionImage known = broker.images().get().topics().partition(id.topicId(), id.partition());
+            TopicsImage topics = broker.images().get().topics();
+            if (topics.topic(id.topicId()) == null)
+                throw new DeletedTopicFailure(id.topic());
+            PartitionImage known = topics.partition(id.topicId(), id.partition());
             if (known == null || known.leaderEpoch() != leaderEpoch)
                 throw new TransientFailure(
-                        "The partition " + id.topicPartition() + " has a new leader, or was deleted.");
+                        "The partition " + id.topicPartition() + " has a new leader.");
             Optional<T> result = attempt(task, release);
             if (result.isPresent())
                 return result.get();

@@ -3,7 +3,7 @@ package io.tidemark.broker.backup.job;
 import java.io.IOException;
 
 /** A failure whose cause is likely to pass within seconds, such as an election. The message is a sentence. */
-public final class TransientFailure extends IOException {
+public sealed class TransientFailure extends IOException permits DeletedTopicFailure {
     private static final long serialVersionUID = 1;
 
     public TransientFailure(String message) {

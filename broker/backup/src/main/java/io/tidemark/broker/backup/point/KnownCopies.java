@@ -2,6 +2,7 @@ package io.tidemark.broker.backup.point;
 
 import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.job.TransientFailure;
+import io.tidemark.broker.backup.store.BlockAddress;
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.LogExtent;
 import io.tidemark.broker.backup.store.PartitionId;
@@ -39,6 +40,8 @@ final class KnownCopies {
     /** That of the next point, as long as the copies are exactly those of a finished attempt. */
     private @Nullable Lineage successor;
     private long uploadedBytes;
+    /** The first block that was stored for the current point. */
+    private @Nullable BlockAddress firstUpload;
 
     KnownCopies(ObjectStore store) {
         this.store = store;
@@ -48,8 +51,9 @@ final class KnownCopies {
     void prepare(PointStep step, List<PartitionId> led) throws IOException {
         Lineage wanted = new Lineage(pointOf(step),
                 step.hasParentAttempt() ? OptionalLong.of(step.getParentAttempt()) : OptionalLong.empty());
-        if (!wanted.equals(current)) {
+        if (!wanted.equals(current) || areUploadsLost(step)) {
             uploadedBytes = 0;
+            firstUpload = null;
             if (!wanted.equals(successor))
                 copies.clear();
         }
@@ -60,6 +64,12 @@ final class KnownCopies {
         if (!unknown.isEmpty() && step.hasParentAttempt())
             load(step, unknown);
         unknown.forEach(each -> copies.putIfAbsent(each, SavedLog.getDefaultInstance()));
+    }
+
+    /** They may have gone to a mount point whose file system was mounted only afterwards. */
+    private boolean areUploadsLost(PointStep step) throws IOException {
+        return firstUpload != null
+                && !store.exists(new BlockReader(store, step.getHistory()).objectOf(firstUpload));
     }
 
     private void load(PointStep step, Set<PartitionId> wanted) throws IOException {
@@ -95,6 +105,11 @@ final class KnownCopies {
 
     void put(SavedLog copy) {
         copies.put(PartitionId.of(copy), copy);
+        if (firstUpload != null || current == null || copy.getExtentsCount() == 0)
+            return;
+        BlockAddress last = copy.getExtentsList().getLast().getBlock();
+        if (last.getPoint() == current.point().number())
+            firstUpload = last;
     }
 
     /** Replaces all copies by those of an attempt. */

@@ -2,6 +2,8 @@ package io.tidemark.broker.backup.point;
 
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.job.DeletedTopicFailure;
+import io.tidemark.broker.backup.job.LeaderAccess;
 import io.tidemark.broker.backup.job.LeaderReports;
 import io.tidemark.broker.backup.job.LedPartition;
 import io.tidemark.broker.backup.job.PointStep;
@@ -15,6 +17,8 @@ import io.tidemark.broker.transaction.state.StoredTransaction;
 import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
 import io.tidemark.common.id.RegistryTopic;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.log.LogPin;
 import java.io.IOException;
@@ -26,7 +30,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This broker's part of one cut. It notes what it leads, in the order of its methods; whether that was all, and still
@@ -36,11 +44,14 @@ final class LocalCut {
     /** How long retention and compaction wait for the upload of a cut. */
     private static final long MAX_PIN_MS = 600_000;
     private static final int MARKER_POLL_MS = 2;
+    private static final int FIRST_EPOCH = 0;
+    private static final Logger LOG = LoggerFactory.getLogger(LocalCut.class);
 
     private final BackupContext context;
     private final CutSources sources;
     private final PointStep attempt;
-    private final Set<Uuid> topics;
+    private final ClusterImage prepared;
+    private Set<Uuid> topics;
     private final long unpinAtMs;
     private final List<PinnedLog> logs = new ArrayList<>();
     private final List<SavedOffsets> shareOffsets;
@@ -52,7 +63,8 @@ final class LocalCut {
         this.context = context;
         this.sources = sources;
         this.attempt = attempt;
-        topics = TopicScope.savedIds(context.image(), attempt.getExcludedTopics());
+        prepared = context.image();
+        topics = TopicScope.savedIds(prepared, attempt.getExcludedTopics());
         unpinAtMs = context.clock().monotonicMs() + MAX_PIN_MS;
         offsets = OffsetSnapshot.take(job, sources.groups(), context);
         shareOffsets = offsets.readShareOffsets(job, sources.shares(), topics);
@@ -95,8 +107,47 @@ final class LocalCut {
             throw new TransientFailure("A group coordinator has moved.");
     }
 
-    void noteEnds(BackupJob job, KnownCopies copies) throws IOException {
+    void noteEnds(BackupJob job, KnownCopies copies, long metadataEndOffset) throws IOException {
+        ClusterImage image = context.awaitImage(job, "the topics of the restore point",
+                each -> each.endOffset() >= metadataEndOffset);
+        addCreatedTopics(image);
         pin(job, copies, name -> !name.equals(RegistryTopic.NAME));
+        for (TopicIdPartition each : unopenedLogs(image))
+            pinOnceOpen(job, each, copies);
+    }
+
+    /** A topic that has come back may have offsets that were not noted. */
+    private void addCreatedTopics(ClusterImage image) throws TransientFailure {
+        Set<Uuid> current = TopicScope.savedIds(image, attempt.getExcludedTopics());
+        if (current.stream().anyMatch(
+                each -> prepared.deletions().isKept(each) || prepared.mirrors().isBeingRestored(each)))
+            throw new TransientFailure("A topic was undeleted or restored during the restore point.");
+        topics = current;
+    }
+
+    /** Returns the partitions that have this broker as their first leader, and were not ready to be noted. */
+    private List<TopicIdPartition> unopenedLogs(ClusterImage image) {
+        Set<TopicIdPartition> noted = logs.stream().map(each -> each.mark().id()).collect(Collectors.toSet());
+        return image.topics().all().stream()
+                .filter(topic -> topics.contains(topic.id()) && !topic.name().equals(RegistryTopic.NAME))
+                .flatMap(topic -> IntStream.range(0, topic.partitions().size())
+                        .filter(number -> isFirstLeader(topic.partitions().get(number)))
+                        .mapToObj(number -> new TopicIdPartition(topic.id(), number, topic.name())))
+                .filter(each -> !noted.contains(each)).toList();
+    }
+
+    private boolean isFirstLeader(PartitionImage partition) {
+        return partition.leader() == context.brokerId() && partition.leaderEpoch() == FIRST_EPOCH;
+    }
+
+    private void pinOnceOpen(BackupJob job, TopicIdPartition id, KnownCopies copies) throws IOException {
+        LogPin pin = new LogPin(copies.tailOffset(id), heldUntil(isClosed, context.clock(), unpinAtMs));
+        try {
+            logs.add(new LeaderAccess(context.broker(), id, FIRST_EPOCH).run(job, "the leader",
+                    partition -> PinnedLog.of(partition, pin)));
+        } catch (DeletedTopicFailure e) {
+            LOG.debug("Leaving {} out of the restore point: {}", id, e.getMessage());
+        }
     }
 
     /** Returns the partitions that were noted. Schemas come last, so that each record of the point finds its own. */

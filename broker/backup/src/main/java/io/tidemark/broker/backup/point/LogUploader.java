@@ -1,5 +1,6 @@
 package io.tidemark.broker.backup.point;
 
+import io.tidemark.broker.backup.job.DeletedTopicFailure;
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.BlockWriter;
 import io.tidemark.broker.backup.store.LogExtent;
@@ -42,24 +43,33 @@ record LogUploader(BlockReader reader, BlockWriter writer, int objectBytes) {
         report(chain.toLog(log.mark()), stored);
     }
 
-    /** Stores all logs up to their ends, and returns their copies. */
+    /** Stores all logs up to their ends, and returns their copies. Those of deleted topics may be absent. */
     List<SavedLog> copyRest(List<CopiedLog> logs, Function<CopiedLog, SavedLog> earlier) throws IOException {
         Map<Long, Long> neededBytes = bytesByPack(logs.stream().map(earlier).toList());
         Predicate<LogExtent> isInSparsePack = extent -> SPARSE_ONE_IN
                 * neededBytes.getOrDefault(extent.getBlock().getObject(), 0L) < extent.getPackBytes();
         List<SavedLog> copies = new ArrayList<>();
         for (CopiedLog log : logs) {
-            ExtentChain chain = inherit(log, earlier.apply(log));
-            int merges = removeRewritten(chain.tail(), chain.endOffset() < log.mark().endOffset(),
-                    isInSparsePack);
-            BatchRun rest = sealAll(log, chain, _ -> {});
-            if (rest.bytes() > 0)
-                chain.pack(rest, merges, writer);
-            copies.add(chain.toLog(log.mark()));
+            try {
+                copies.add(copyRestOf(log, earlier.apply(log), isInSparsePack));
+            } catch (DeletedTopicFailure e) {
+                LOG.debug("Leaving {} out of the restore point: {}", log.mark().id(), e.getMessage());
+            }
         }
         writer.flush();
         Map<Long, Long> packBytes = bytesByPack(copies);
         return copies.stream().map(each -> withPackSizes(each, packBytes)).toList();
+    }
+
+    private SavedLog copyRestOf(CopiedLog log, SavedLog earlier, Predicate<LogExtent> isInSparsePack)
+            throws IOException {
+        ExtentChain chain = inherit(log, earlier);
+        int merges = removeRewritten(chain.tail(), chain.endOffset() < log.mark().endOffset(),
+                isInSparsePack);
+        BatchRun rest = sealAll(log, chain, _ -> {});
+        if (rest.bytes() > 0)
+            chain.pack(rest, merges, writer);
+        return chain.toLog(log.mark());
     }
 
     /** Returns what is still valid of an earlier copy, and worth keeping. */

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,7 +46,7 @@ public final class PointParticipant {
             case PREPARE -> prepare(step, job);
             case PAUSE_COMMITS -> advance(step).pauseCommits(job);
             case NOTE_OFFSETS -> advance(step).noteOffsets(job);
-            case NOTE_ENDS -> advance(step).noteEnds(job, copies);
+            case NOTE_ENDS -> advance(step).noteEnds(job, copies, step.getMetadataEndOffset());
             case RESUME_COMMITS -> result.addAllPartitions(advance(step).resumeCommits(job, copies));
             case COPY_REST -> copyRest(advance(step), step, job, result);
             case ABANDON -> abandon(step);
@@ -123,6 +124,7 @@ public final class PointParticipant {
             LogUploader uploader = newUploader(step);
             List<SavedLog> saved = uploader.copyRest(logs, each -> copies.of(each.mark().id()));
             copies.finish(step, saved);
+            result.addAllDeletedTopicIds(uncopiedTopics(logs, saved));
             BlockWriter writer = uploader.writer();
             result.addAllLogs(writer.packAll(BlockKind.LOGS, saved.iterator()))
                     .addAllOffsets(noted.writeOffsets(writer));
@@ -132,6 +134,12 @@ public final class PointParticipant {
         } finally {
             closeCut();
         }
+    }
+
+    private static List<String> uncopiedTopics(List<CopiedLog> logs, List<SavedLog> saved) {
+        Set<PartitionId> copied = saved.stream().map(PartitionId::of).collect(Collectors.toSet());
+        return logs.stream().map(each -> each.mark().id()).filter(id -> !copied.contains(PartitionId.of(id)))
+                .map(id -> id.topicId().toString()).distinct().toList();
     }
 
     private LogUploader newUploader(PointStep step) throws IOException {

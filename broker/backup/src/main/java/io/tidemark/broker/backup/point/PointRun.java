@@ -19,15 +19,18 @@ import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.broker.backup.store.SecretCipher;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.metadata.record.PointIdentity;
 import io.tidemark.common.mirror.BackupChange;
 import io.tidemark.common.mirror.PointAttempt;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,10 +40,10 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
     private static final int SHORT_COPY_MS = 10_000;
     private static final int MAX_BULK_COPIES = 4;
 
-    private static final List<PointStep.Phase> BEFORE_RESUMPTION = List.of(PointStep.Phase.PREPARE,
-            PointStep.Phase.PAUSE_COMMITS, PointStep.Phase.NOTE_OFFSETS, PointStep.Phase.NOTE_ENDS);
-
     private static final Logger LOG = LoggerFactory.getLogger(PointRun.class);
+
+    /** @param image newer than the cut; it proves that no other broker has led any part of it */
+    private record ConfirmedCut(ClusterImage image, List<TopicImage> topics) {}
 
     /** Returns the point once it is in the store and in the metadata. */
     RestorePoint run(boolean isFull) throws IOException {
@@ -50,10 +53,10 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         copyBulk(attempt);
         RestorePoint point;
         try {
-            ClusterImage image = cut(attempt);
-            RestorePoint.Builder begun = describe(attempt, image);
+            ConfirmedCut cut = cut(attempt);
+            RestorePoint.Builder begun = describe(attempt, cut.image());
             job.enter("Copying the last records", 0);
-            point = complete(begun, image, runPhase(attempt, PointStep.Phase.COPY_REST));
+            point = complete(begun, cut, runPhase(attempt, PointStep.Phase.COPY_REST));
         } catch (IOException | RuntimeException e) {
             brokers.start(request(attempt, PointStep.Phase.ABANDON));
             throw e;
@@ -65,7 +68,8 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
     }
 
     private void requireLeaders() throws TransientFailure {
-        LeaderReports.requireLeaders(TopicScope.inCut(context.image(), excludedTopics()));
+        ClusterImage image = context.image();
+        LeaderReports.requireLeaders(TopicScope.inCut(image, TopicScope.saved(image, excludedTopics())));
     }
 
     private String excludedTopics() {
@@ -82,11 +86,14 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
             recordComplete(unrecorded.get());
             throw new TransientFailure("An earlier attempt has completed a restore point meanwhile.");
         }
-        if (state.hasNewest() && step.getNumber() == 1)
+        if (state.hasNewest() && step.getNumber() == 1) {
+            if (!isFull)
+                requireMounted();
             LOG.warn(
                     "Beginning the backup history {}: the store lacks the restore point {}, or a copy of this "
                             + "cluster has continued it",
                     step.getHistory(), PointName.of(state.getNewest()));
+        }
         if (isFull)
             step.clearParentAttempt();
         step.setAttempt(context.broker().randomness().nextLong()).setExcludedTopics(excludedTopics())
@@ -96,6 +103,16 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
                         .setAttempt(PointIdentity.newBuilder().setHistory(step.getHistory())
                                 .setNumber(step.getNumber()).setAttempt(step.getAttempt()))));
         return step.build();
+    }
+
+    /** After a restart, only the metadata can tell an empty mount point from a new store. */
+    private void requireMounted() throws IOException {
+        if (context.config(BackupKeys.BACKUP_URL)
+                .orElseThrow() instanceof RemoteStorageUrl.Directory directory
+                && context.catalog().list().isEmpty())
+            throw new IOException("The directory " + directory.path()
+                    + " of backup.url has none of this cluster's restore points: mount its file system, "
+                    + "or begin a new history there with 'tidemark backup create --full'.");
     }
 
     private void recordComplete(PointIdentity point) throws IOException {
@@ -112,16 +129,21 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         }
     }
 
-    /** Returns metadata that is newer than the cut, and proves that no other broker has led any part of it. */
-    private ClusterImage cut(PointStep attempt) throws IOException {
+    private ConfirmedCut cut(PointStep attempt) throws IOException {
         job.enter("Noting offsets", 0);
         requireLeaders();
-        for (PointStep.Phase each : BEFORE_RESUMPTION)
-            runPhase(attempt, each);
+        runPhase(attempt, PointStep.Phase.PREPARE);
+        runPhase(attempt, PointStep.Phase.PAUSE_COMMITS);
+        runPhase(attempt, PointStep.Phase.NOTE_OFFSETS);
+        // No commit or offset of the point can depend on a topic that is created after this.
+        ClusterImage paused = context.synchronize(job);
+        runPhase(attempt.toBuilder().setMetadataEndOffset(paused.endOffset()).build(),
+                PointStep.Phase.NOTE_ENDS);
         StepResult noted = runPhase(attempt, PointStep.Phase.RESUME_COMMITS);
         ClusterImage image = context.synchronize(job);
-        LeaderReports.requireAll(TopicScope.inCut(image, excludedTopics()), noted);
-        return image;
+        List<TopicImage> topics = TopicScope.savedSince(paused, image, excludedTopics());
+        LeaderReports.requireAll(TopicScope.inCut(image, topics), noted);
+        return new ConfirmedCut(image, topics);
     }
 
     private StepResult runPhase(PointStep attempt, PointStep.Phase phase) throws IOException {
@@ -143,10 +165,15 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
     }
 
     /** Adds the brokers' blocks, and stores the metadata. */
-    private RestorePoint complete(RestorePoint.Builder point, ClusterImage image, StepResult copied)
+    private RestorePoint complete(RestorePoint.Builder point, ConfirmedCut cut, StepResult copied)
             throws IOException {
-        SavedMetadata metadata = new SavedMetadata(context.broker().config(), image);
-        List<SavedTopic> topics = metadata.describe(TopicScope.saved(image, excludedTopics()));
+        SavedMetadata metadata = new SavedMetadata(context.broker().config(), cut.image());
+        Set<String> deleted = Set.copyOf(copied.getDeletedTopicIdsList());
+        List<SavedTopic> topics = metadata.describe(
+                cut.topics().stream().filter(each -> !deleted.contains(each.id().toString())).toList());
+        // A time before a deletion must not select a point that lacks the topic.
+        if (topics.size() < cut.topics().size())
+            point.setTimeMs(Math.max(point.getTimeMs(), context.clock().agreedMs()));
         List<SavedRange> ranges = readBack(
                 point.addAllLogs(copied.getLogsList()).addAllOffsets(copied.getOffsetsList()), topics);
         BlockWriter writer = context.newWriter(new PointName(point.getHistory(), point.getNumber()));

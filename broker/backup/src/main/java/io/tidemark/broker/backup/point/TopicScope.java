@@ -1,5 +1,6 @@
 package io.tidemark.broker.backup.point;
 
+import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.text.ClientPattern;
@@ -24,9 +25,17 @@ final class TopicScope {
         return saved(image, excludedTopics).stream().map(TopicImage::id).collect(Collectors.toSet());
     }
 
-    /** Returns those topics and the coordinators': the leaders of all their partitions take part in a cut. */
-    static List<TopicImage> inCut(ClusterImage image, String excludedTopics) {
-        return Stream.concat(saved(image, excludedTopics).stream(),
+    /** Leaves out the topics that an earlier image lacks, except that of the schemas, which any record may need. */
+    static List<TopicImage> savedSince(ClusterImage earlier, ClusterImage image, String excludedTopics) {
+        return saved(image, excludedTopics).stream()
+                .filter(each -> earlier.topics().topic(each.id()) != null
+                        || each.name().equals(RegistryTopic.NAME))
+                .toList();
+    }
+
+    /** Returns the saved topics and the coordinators': the leaders of all their partitions take part in a cut. */
+    static List<TopicImage> inCut(ClusterImage image, List<TopicImage> saved) {
+        return Stream.concat(saved.stream(),
                 Stream.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME)
                         .flatMap(name -> Stream.ofNullable(image.topics().topic(name))))
                 .toList();

@@ -26,6 +26,27 @@ class IncrementalPointsTest {
             runHistory(seed);
     }
 
+    @Test
+    void uploadsOfAFailedAttemptAreRepeatedIfTheyWentToAnotherStore() throws IOException {
+        for (int records : new int[] {3, 300}) {
+            ModelledBackup backup = new ModelledBackup(1).write(0, records);
+            assertThatThrownBy(() -> backup.point(() -> backup.store.uploadsUntilFailure = 1))
+                    .hasMessage("The store is away.");
+            backup.store.objects.clear();
+
+            assertThat(backup.defectsOf(backup.point())).isEmpty();
+        }
+    }
+
+    @Test
+    void aLogThatIsDeletedAfterTheCutDoesNotStopTheOthers() throws IOException {
+        ModelledBackup backup = new ModelledBackup(2).write(0, 3).write(1, 3);
+
+        RestorePoint point = backup.point(() -> backup.logs.getFirst().isDeleted = true);
+
+        assertThat(backup.tablesOf(point)).containsExactly(backup.tables().getLast());
+    }
+
     private static void runHistory(int seed) throws IOException {
         Random random = new Random(seed);
         ModelledBackup backup = new ModelledBackup(3);

@@ -1,5 +1,6 @@
 package io.tidemark.broker.backup.point;
 
+import io.tidemark.broker.backup.job.DeletedTopicFailure;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ final class ModelledLog implements CopiedLog {
     private final Map<Long, ByteBuffer> batches = new HashMap<>();
     private final NavigableMap<Long, Integer> epochStarts = new TreeMap<>(Map.of(0L, 0));
     private final TopicIdPartition id;
+    boolean isDeleted;
     private int epoch;
     private long start;
     private long end;
@@ -88,7 +90,9 @@ final class ModelledLog implements CopiedLog {
     }
 
     @Override
-    public ByteBuffer read(long offset) {
+    public ByteBuffer read(long offset) throws DeletedTopicFailure {
+        if (isDeleted)
+            throw new DeletedTopicFailure(id.topic());
         ByteBuffer read = ByteBuffer.allocate(1_000);
         Iterator<Long> offsets = records.tailMap(offset).keySet().iterator();
         for (int i = 0; i < BATCHES_PER_READ && offsets.hasNext(); i++)

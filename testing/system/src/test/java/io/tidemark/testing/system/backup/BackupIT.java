@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -227,6 +228,46 @@ class BackupIT {
 
     @Test
     @Order(4)
+    void aRestoreIsRefusedIfRetentionWouldDeleteItsRecords() throws Exception {
+        create();
+        Command.Ended refused = backup(cluster, "restore", "--topic", "orders", "--as", "expired", "--config",
+                "retention.ms=1");
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.err()).contains("--config retention.ms=-1", "--allow-expiry");
+        assertThat(admin.listTopics().names().get()).doesNotContain("expired");
+
+        InProcessCommand.run(cluster, "backup", "restore", "--topic", "orders", "--as", "expired", "--config",
+                "retention.ms=1", "--allow-expiry", "--dry-run");
+    }
+
+    @Test
+    @Order(5)
+    void aPointSucceedsWhileTopicsAreCreatedAndDeleted() throws Exception {
+        var point = CompletableFuture.supplyAsync(() -> backup(cluster, "create"));
+        for (int i = 0; !point.isDone(); i++) {
+            admin.createTopics(List.of(new NewTopic("scratch-" + i, Map.of(0, List.of(2))))).all().get();
+            if (i >= 10)
+                admin.deleteTopics(List.of("scratch-" + (i - 10))).all().get();
+        }
+        assertThat(point.get().exitCode()).as("%s", point.get()).isZero();
+        InProcessCommand.run(cluster, "backup", "verify");
+    }
+
+    @Test
+    @Order(6)
+    void aDirectoryThatHasLostAllPointsGetsANewHistoryOnlyOnRequest() throws Exception {
+        create();
+        Files.move(home.resolve("backup/points"), home.resolve("unmounted"));
+
+        assertThat(backup(cluster, "create").err()).contains("mount its file system");
+        assertThat(InProcessCommand.execute(cluster, "cluster", "status").out())
+                .contains("The backup is failing");
+
+        InProcessCommand.run(cluster, "backup", "create", "--full");
+    }
+
+    @Test
+    @Order(7)
     void anOfflinePartitionFailsThePointAndNewLeadersContinueTheCopies() throws Exception {
         admin.createTopics(List.of(new NewTopic("single", Map.of(0, List.of(1))))).all().get();
         write("single", 3);

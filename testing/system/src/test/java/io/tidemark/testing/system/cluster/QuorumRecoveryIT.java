@@ -38,8 +38,7 @@ class QuorumRecoveryIT {
 
     @Test
     void everyAcknowledgedRecordIsServedWithAStaleSurvivorAndThenWithNone() throws Exception {
-        try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 3,
-                "broker.session.timeout.ms=60000")) {
+        try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 3, "")) {
             cluster.startAll();
             changeMuchWithoutNode1(cluster);
             for (int node : List.of(2, 3)) {

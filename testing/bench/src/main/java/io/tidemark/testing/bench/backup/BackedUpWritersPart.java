@@ -1,6 +1,12 @@
 package io.tidemark.testing.bench.backup;
 
+import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
+import io.tidemark.replication.s3.ObjectStores;
+import io.tidemark.replication.s3.S3Connection;
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.bench.Figures;
@@ -18,9 +24,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Writes as fast as three new nodes accept it, in turns with scheduled restore points and without {@code backup.url}. */
+/**
+ * Writes as fast as three new nodes accept it: with scheduled restore points in a directory, without
+ * {@code backup.url}, and with points in a bucket. Every other round has the reverse order.
+ */
 public final class BackedUpWritersPart implements Part {
     private static final int INTERVAL_S = Integer.getInteger("interval.seconds", 60);
     private static final int BATCH_BYTES = Integer.getInteger("batch.bytes", 1_024);
@@ -34,30 +44,53 @@ public final class BackedUpWritersPart implements Part {
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
         List<Long> threadsWhenOff = new ArrayList<>();
-        List<ClusterComparison.Pair<LoadReport>> rounds = ClusterComparison.inTurns(ROUNDS,
-                () -> withBackup(directory), () -> {
-                    Turn off = write(directory, "");
-                    threadsWhenOff.add(off.backupThreads());
-                    return off.load();
-                });
-        figures.put("writers_mb_per_s", "off", rounds, each -> each.mbPerS(VALUE_BYTES));
-        figures.put("writers_cpu_s_per_gb", "off", rounds, each -> each.steadyCpuSPerGb(VALUE_BYTES));
+        List<ClusterComparison.Pair<LoadReport>> inDirectory = new ArrayList<>();
+        List<ClusterComparison.Pair<LoadReport>> inBucket = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            boolean isReversed = round % 2 == 1;
+            LoadReport first = isReversed ? withBucket(directory) : withDirectory(directory);
+            Turn off = write(directory, "");
+            LoadReport last = isReversed ? withDirectory(directory) : withBucket(directory);
+            inDirectory.add(new ClusterComparison.Pair<>(isReversed ? last : first, off.load()));
+            inBucket.add(new ClusterComparison.Pair<>(isReversed ? first : last, off.load()));
+            threadsWhenOff.add(off.backupThreads());
+        }
+        report(figures, "writers_directory", inDirectory);
+        report(figures, "writers", inBucket);
         figures.put("off_threads", Collections.max(threadsWhenOff).doubleValue());
     }
 
-    private static LoadReport withBackup(Path directory) throws Exception {
+    private static void report(Figures figures, String name, List<ClusterComparison.Pair<LoadReport>> rounds) {
+        figures.put(name + "_mb_per_s", "off", rounds, each -> each.mbPerS(VALUE_BYTES));
+        figures.put(name + "_cpu_s_per_gb", "off", rounds, each -> each.steadyCpuSPerGb(VALUE_BYTES));
+    }
+
+    private static LoadReport withDirectory(Path directory) throws Exception {
+        Path root = Files.createDirectories(directory.resolve("store")).toAbsolutePath();
+        try (ObjectStore store = ObjectStores.open(new RemoteStorageUrl.Directory(root),
+                new S3Connection(Optional.empty(), Optional.empty(), false), OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE)) {
+            return withPoints(directory, store, "backup.url=" + root.toUri() + "\n");
+        } finally {
+            DirectoryTree.delete(root);
+        }
+    }
+
+    private static LoadReport withBucket(Path directory) throws Exception {
         try (SeaweedBucket bucket = new SeaweedBucket(directory.resolve("weed"), "127.0.0.1");
                 ObjectStore store = bucket.open("writers")) {
-            LoadReport load = write(directory,
-                    bucket.backupSettings("writers") + "backup.interval.ms=" + INTERVAL_S * 1_000).load();
-            List<ObjectStore.StoredObject> points = new ArrayList<>();
-            store.list("points/", points::add);
-            if (points.size() < 2)
-                throw new IllegalStateException("No restore point was completed during the measurement");
-            return load;
+            return withPoints(directory, store, bucket.backupSettings("writers"));
         } finally {
             DirectoryTree.delete(directory.resolve("weed"));
         }
+    }
+
+    private static LoadReport withPoints(Path directory, ObjectStore store, String settings) throws Exception {
+        LoadReport load = write(directory, settings + "backup.interval.ms=" + INTERVAL_S * 1_000).load();
+        List<ObjectStore.StoredObject> points = new ArrayList<>();
+        store.list("points/", points::add);
+        if (points.size() < 2)
+            throw new IllegalStateException("No restore point was completed during the measurement");
+        return load;
     }
 
     /** The first point follows the topic's creation, so the second one begins early in the measured interval. */

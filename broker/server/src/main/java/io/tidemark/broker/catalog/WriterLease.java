@@ -11,6 +11,6 @@ public record WriterLease(int format, String clusterId, int brokerId, String inc
         long generation, long writtenMs, long intervalMs) {
     /** Returns for how many more milliseconds the broker counts as running; not positive if it does not. */
     public long remainingMs(long nowMs) {
-        return writtenMs + CatalogHeartbeat.MISSED * intervalMs - nowMs;
+        return writtenMs + CatalogHeartbeat.lifetimeMs(intervalMs) - nowMs;
     }
 }

@@ -271,6 +271,9 @@ class StoreRegistrationTest {
         assertThat(fresh.isOfAnotherCluster(running)).isTrue();
         scheduler.shard("timer").schedule(4 * INTERVAL_MS, () -> {});
         scheduler.runForMs(4 * INTERVAL_MS, 100);
+        assertThat(fresh.isOfAnotherCluster(running)).as("its store may be slow").isTrue();
+        scheduler.shard("timer").schedule(12 * INTERVAL_MS, () -> {});
+        scheduler.runForMs(12 * INTERVAL_MS, 100);
         assertThat(fresh.isOfAnotherCluster(running)).as("its disk may have been replaced").isFalse();
     }
 

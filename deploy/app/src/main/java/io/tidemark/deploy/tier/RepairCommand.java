@@ -203,10 +203,11 @@ final class RepairCommand extends StoreCommand {
 
     private void releaseLeases(Catalog catalog, String clusterId, List<RemoteStorageStatus> statuses)
             throws IOException {
+        long readMs = SystemClock.INSTANCE.wallMs();
         for (Map.Entry<String, WriterLease> each : catalog.leases(damage -> problems.add(damage.getMessage()))
                 .entrySet()) {
             WriterLease lease = each.getValue();
-            if (!lease.clusterId().equals(clusterId) || StoredTopics.isRunning(lease)
+            if (!lease.clusterId().equals(clusterId) || lease.remainingMs(readMs) > 0
                     || isUnchanged(lease, statuses))
                 continue;
             if (!dryRun)

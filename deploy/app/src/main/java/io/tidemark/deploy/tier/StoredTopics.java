@@ -32,7 +32,7 @@ final class StoredTopics {
     private final ClusterClient cluster;
     private final Catalog catalog;
     private final List<CatalogTopic> topics;
-    private final Collection<CatalogHeartbeat> heartbeats;
+    private final RunningClusters running;
     private final Map<Uuid, Boolean> inCluster = new HashMap<>();
     private @Nullable Set<String> keptIds;
 
@@ -41,8 +41,7 @@ final class StoredTopics {
         this.cluster = cluster;
         this.catalog = catalog;
         this.topics = catalog.topics(damage -> problems.accept("Left out: " + damage.getMessage()));
-        this.heartbeats = catalog.heartbeats(damage -> problems.accept("Left out: " + damage.getMessage()))
-                .values();
+        this.running = RunningClusters.read(catalog, SystemClock.INSTANCE, damage -> problems.accept("Left out: " + damage.getMessage()));
     }
 
     List<CatalogTopic> all() {
@@ -110,14 +109,6 @@ final class StoredTopics {
 
     /** Says in a sentence which running cluster uses a topic, if one does. */
     Optional<String> userOf(String topicId, String name) {
-        long nowMs = SystemClock.INSTANCE.wallMs();
-        return heartbeats.stream()
-                .filter(each -> each.remainingMs(nowMs) > 0 && each.topicIds().contains(topicId))
-                .findFirst()
-                .map(each -> "The cluster %s used '%s' %s ago, and counts as running for another %s"
-                        .formatted(
-                                each.clusterId(), name,
-                                Wording.duration(Math.max(0, nowMs - each.writtenMs())),
-                                Wording.duration(each.remainingMs(nowMs))));
+        return running.userOf(topicId, name);
     }
 }

@@ -7,6 +7,7 @@ import io.tidemark.broker.backup.job.JobQueue;
 import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.job.StepResult;
+import io.tidemark.broker.backup.job.TransferThrottle;
 import io.tidemark.broker.backup.point.CutSources;
 import io.tidemark.broker.backup.point.PointParticipant;
 import io.tidemark.broker.backup.point.PointSchedule;
@@ -66,7 +67,9 @@ final class BackupJobs {
         this.faults = faults;
         shard = broker.metadataShard();
         context = new BackupContext(broker, controller, store, newPool("transfer", TRANSFER_THREADS),
-                Math.clamp(heapBytes / WINDOW_ONE_IN, 2 * BlockWriter.OBJECT_BYTES, MAX_WINDOW_BYTES));
+                Math.clamp(heapBytes / WINDOW_ONE_IN, 2 * BlockWriter.OBJECT_BYTES, MAX_WINDOW_BYTES),
+                TransferThrottle.of(broker, BackupKeys.BACKUP_UPLOAD_MAX_BYTES_PER_SECOND),
+                TransferThrottle.of(broker, BackupKeys.BACKUP_DOWNLOAD_MAX_BYTES_PER_SECOND));
         schedule = new PointSchedule(context);
         points = new PointParticipant(context, sources);
         restores = new RestoreParticipant(context, sources.groups());
@@ -113,7 +116,7 @@ final class BackupJobs {
             case LIST -> selection.list(request.getList().getLimit(), context.newWindow());
             case CREATE -> schedule.create(job, request.getCreate().getFull());
             case VERIFY -> new PointVerifier(context.store(), selection.toVerify(request.getVerify()),
-                    context.newWindow(), job)
+                    context.newDownloads(job), job)
                     .run(context.config(BackupKeys.BACKUP_PASSPHRASE));
             case RESTORE -> new RestoreRun(context, restoreSteps, request.getRestore(), job).run();
             case POINT_STEP -> responseOf(points.run(PointStep.parseFrom(request.getPointStep()), job));

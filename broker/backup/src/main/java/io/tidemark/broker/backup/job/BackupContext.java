@@ -30,7 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
  * @param windowBytes the memory for the uploads or downloads of one job
  */
 public record BackupContext(BrokerContext broker, MirrorController controller, ObjectStore store,
-        Executor transfers, long windowBytes) {
+        Executor transfers, long windowBytes, TransferThrottle uploads, TransferThrottle downloads) {
     private static final int IMAGE_POLL_MS = 10;
     private static final int MAX_IMAGE_POLLS = 1_000;
 
@@ -58,12 +58,21 @@ public record BackupContext(BrokerContext broker, MirrorController controller, O
         return new TransferWindow(transfers, windowBytes);
     }
 
+    /** Returns a window for the downloads of records. */
+    public TransferWindow newDownloads(BackupJob job) {
+        return throttled(downloads, job);
+    }
+
+    private TransferWindow throttled(TransferThrottle throttle, BackupJob job) {
+        return new TransferWindow(transfers, windowBytes, bytes -> throttle.admit(bytes, job::pause));
+    }
+
     public BlockReader reader(String history) {
         return new BlockReader(store, history);
     }
 
-    public BlockWriter newWriter(PointName point) {
-        return new BlockWriter(store, point, newWindow(), broker.randomness());
+    public BlockWriter newWriter(PointName point, BackupJob job) {
+        return new BlockWriter(store, point, throttled(uploads, job), broker.randomness());
     }
 
     /** Has the controllers make a change, waits until this broker has it, and returns the parts that they left out. */

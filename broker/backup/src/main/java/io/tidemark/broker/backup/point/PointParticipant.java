@@ -90,7 +90,7 @@ public final class PointParticipant {
                         .filter(each -> topics.contains(each.id().topicId()))
                         .flatMap(each -> PinnedLog.markOf(each).stream()).toList(), done));
         copies.prepare(step, led.stream().map(each -> PartitionId.of(each.id())).toList());
-        LogUploader uploader = newUploader(step);
+        LogUploader uploader = newUploader(step, job);
         for (CopiedLog.LogMark each : led) {
             SavedRange copy = SavedRange.of(copies.of(each.id()));
             if (copy.endOffset() != each.endOffset() || LogUploader.isBloated(copy.bytes(), each))
@@ -121,7 +121,7 @@ public final class PointParticipant {
             List<CopiedLog> logs = noted.logs().stream().map(each -> each.open(context.broker(), job))
                     .toList();
             copies.prepare(step, logs.stream().map(each -> PartitionId.of(each.mark().id())).toList());
-            LogUploader uploader = newUploader(step);
+            LogUploader uploader = newUploader(step, job);
             List<SavedLog> saved = uploader.copyRest(logs, each -> copies.of(each.mark().id()));
             copies.finish(step, saved);
             result.addAllDeletedTopicIds(uncopiedTopics(logs, saved));
@@ -142,9 +142,9 @@ public final class PointParticipant {
                 .map(id -> id.topicId().toString()).distinct().toList();
     }
 
-    private LogUploader newUploader(PointStep step) throws IOException {
+    private LogUploader newUploader(PointStep step, BackupJob job) throws IOException {
         PointName point = PointName.parse(KnownCopies.pointOf(step).toString());
-        return new LogUploader(context.reader(point.history()), context.newWriter(point),
+        return new LogUploader(context.reader(point.history()), context.newWriter(point, job),
                 BlockWriter.OBJECT_BYTES);
     }
 }

@@ -176,7 +176,7 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
             point.setTimeMs(Math.max(point.getTimeMs(), context.clock().agreedMs()));
         List<SavedRange> ranges = readBack(
                 point.addAllLogs(copied.getLogsList()).addAllOffsets(copied.getOffsetsList()), topics);
-        BlockWriter writer = context.newWriter(new PointName(point.getHistory(), point.getNumber()));
+        BlockWriter writer = context.newWriter(new PointName(point.getHistory(), point.getNumber()), job);
         point.addAllTopics(writer.packAll(BlockKind.TOPICS, topics.iterator()))
                 .addAllSettings(writer.packAll(BlockKind.SETTINGS, metadata.settings().iterator()));
         if (cipher.isPresent())

@@ -56,7 +56,7 @@ public record RestoreParticipant(BackupContext context, GroupCoordinators groups
     private List<LedPartition> loadRecords(RestorePoint point, Map<String, TopicImage> targets, BackupJob job)
             throws IOException {
         BlockReader blocks = context.reader(point.getHistory());
-        TransferWindow downloads = context.newWindow();
+        TransferWindow downloads = context.newDownloads(job);
         List<RecordLoader> loaders = new ArrayList<>();
         blocks.forEachLog(point, log -> {
             TopicImage topic = targets.get(log.getTopicId());

@@ -56,6 +56,12 @@ public final class BackupKeys implements FeatureKeys {
             .between(10, 10_000).own().served()
             .doc("The longest time for which a restore point delays the commit of a transaction. An attempt that "
                     + "needs longer fails.");
+    public static final ConfigKey<Long> BACKUP_UPLOAD_MAX_BYTES_PER_SECOND = TABLE
+            .bytes("backup.upload.max.bytes.per.second", Long.MAX_VALUE).atLeast(1).dynamic().own().served()
+            .doc("The maximum bytes per second that a broker uploads for restore points.");
+    public static final ConfigKey<Long> BACKUP_DOWNLOAD_MAX_BYTES_PER_SECOND = TABLE
+            .bytes("backup.download.max.bytes.per.second", Long.MAX_VALUE).atLeast(1).dynamic().own().served()
+            .doc("The maximum bytes per second that a broker downloads to restore or verify records.");
 
     private static boolean isPattern(String text) {
         try {

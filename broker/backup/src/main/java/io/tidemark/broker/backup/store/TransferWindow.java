@@ -33,17 +33,25 @@ public final class TransferWindow {
 
     private final Executor threads;
     private final long maxBytes;
+    private final BlockingSink<Integer> admission;
     private final Deque<InFlight<?>> inFlight = new ArrayDeque<>();
     private long bytes;
 
     /** @param maxBytes exceeded by one transfer at most */
     public TransferWindow(Executor threads, long maxBytes) {
+        this(threads, maxBytes, _ -> {});
+    }
+
+    /** @param admission gets the size of each transfer, and returns when it may start */
+    public TransferWindow(Executor threads, long maxBytes, BlockingSink<Integer> admission) {
         this.threads = threads;
         this.maxBytes = maxBytes;
+        this.admission = admission;
     }
 
     /** Starts a transfer, and then finishes the oldest ones until there is room for another. */
     public <T> void add(int size, Transfers.Work<T> work, BlockingSink<T> then) throws IOException {
+        admission.accept(size);
         CompletableFuture<T> result = new CompletableFuture<>();
         threads.execute(() -> {
             try {

@@ -100,9 +100,7 @@ class NodeStartTest {
                         .returns(1, MetadataResponsePartition::leaderId)
                         .returns(Errors.NONE.code(), MetadataResponsePartition::errorCode);
             starting.served.get();
-            CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> stop(starting.node));
-            assertThat(lastResponse().brokers()).as("start %s", start).hasSize(1);
-            ended.get();
+            assertThat(lastResponse(starting.node).brokers()).as("start %s", start).hasSize(1);
         }
     }
 
@@ -303,14 +301,16 @@ class NodeStartTest {
         }
     }
 
-    /** Returns the last response to a client that sends requests until its connection closes. */
-    private MetadataResponseData lastResponse() throws IOException {
+    /** Stops a node, and returns its last response to a client that sends requests meanwhile. */
+    private MetadataResponseData lastResponse(Node node) throws IOException {
         try (RawClient client = new RawClient(clientPort)) {
             MetadataResponseData last = metadata(client);
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(node));
             while (true) {
                 try {
                     last = metadata(client);
                 } catch (EOFException | SocketException closed) {
+                    stopped.join();
                     return last;
                 }
             }

@@ -90,7 +90,7 @@ final class BrokerServices {
         Collections.addAll(services, replicas, new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, faults), registry,
                 new BackupService(broker,
-                        new CutSources(groups.coordinators(), share.states(), transactions.commitPauses()),
+                        new CutSources(groups.coordinators(), share.states(), transactions.commitPauses(), transactions.interrupted()),
                         mirrors, context.environment().disk(), faults, heapBytes),
                 new HostedLogService(replicas.host(), context.images()),
                 new BackpressureService(replicas.host()),

@@ -2,6 +2,7 @@ package io.tidemark.broker.backup.job;
 
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.replication.log.LogOfflineException;
@@ -45,10 +46,10 @@ public record LeaderAccess(BrokerContext broker, TopicIdPartition id, int leader
         long deadlineMs = broker.clock().monotonicMs() + PATIENCE_MS;
         for (int attempts = 0; broker.clock().monotonicMs() < deadlineMs; attempts++) {
             job.pause(Math.min(attempts, MAX_PAUSE_MS));
-            TopicsImage topics = broker.images().get().topics();
-            if (topics.topic(id.topicId()) == null)
+            ClusterImage image = broker.images().get();
+            if (wasDeleted(image, id, leaderEpoch))
                 throw new DeletedTopicFailure(id.topic());
-            PartitionImage known = topics.partition(id.topicId(), id.partition());
+            PartitionImage known = image.topics().partition(id.topicId(), id.partition());
             if (known == null || known.leaderEpoch() != leaderEpoch)
                 throw new TransientFailure(
                         "The partition " + id.topicPartition() + " has a new leader.");
@@ -77,6 +78,15 @@ public record LeaderAccess(BrokerContext broker, TopicIdPartition id, int leader
             }
         }, () -> result.complete(Optional.empty()));
         return BackupJob.await(result);
+    }
+
+    /** Whether a partition was deleted in a leader epoch or later, even if it was undeleted since. */
+    public static boolean wasDeleted(ClusterImage image, TopicIdPartition id, int leaderEpoch) {
+        PartitionImage known = image.topics().partition(id.topicId(), id.partition());
+        if (known != null && known.leaderEpoch() == leaderEpoch)
+            return false;
+        return image.topics().topic(id.topicId()) == null || image.deletions().of(id.topicId()).stream()
+                .anyMatch(each -> id.partition() < each.getPartitions() && leaderEpoch <= each.getLeaderEpoch());
     }
 
     /** Returns the epoch in which a replica leads, if its log may be used now. On its shard. */

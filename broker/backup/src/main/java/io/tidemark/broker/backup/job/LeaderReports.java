@@ -5,6 +5,7 @@ import io.tidemark.common.metadata.image.TopicImage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -20,13 +21,19 @@ public final class LeaderReports {
 
     /** Throws unless each partition of these topics was reported in its present leader epoch, and in no other. */
     public static void requireAll(Collection<TopicImage> topics, StepResult result) throws TransientFailure {
+        requireAll(topics, topic -> topic.partitions().size(), result);
+    }
+
+    /** As the other method, for the first partitions of each topic. */
+    public static void requireAll(Collection<TopicImage> topics, ToIntFunction<TopicImage> partitionCount,
+            StepResult result) throws TransientFailure {
         requireLeaders(topics);
         Map<PartitionId, List<Integer>> epochs = result.getPartitionsList().stream()
                 .collect(Collectors.groupingBy(
                         each -> new PartitionId(Uuid.fromString(each.getTopicId()), each.getPartition()),
                         Collectors.mapping(LedPartition::getLeaderEpoch, Collectors.toList())));
         for (TopicImage topic : topics) {
-            for (int number = 0; number < topic.partitions().size(); number++) {
+            for (int number = 0; number < partitionCount.applyAsInt(topic); number++) {
                 if (!List.of(topic.partitions().get(number).leaderEpoch())
                         .equals(epochs.get(new PartitionId(topic.id(), number))))
                     throw new TransientFailure("The leader of " + topic.name() + "-" + number

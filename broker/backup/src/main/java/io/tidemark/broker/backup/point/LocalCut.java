@@ -16,9 +16,11 @@ import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.transaction.state.StoredTransaction;
 import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
+import io.tidemark.common.id.Era;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.log.LogPin;
 import java.io.IOException;
@@ -31,6 +33,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -44,8 +47,11 @@ final class LocalCut {
     /** How long retention and compaction wait for the upload of a cut. */
     private static final long MAX_PIN_MS = 600_000;
     private static final int MARKER_POLL_MS = 2;
-    private static final int FIRST_EPOCH = 0;
-    private static final Logger LOG = LoggerFactory.getLogger(LocalCut.class);
+    private static final int LOG_POLL_MS = 10;
+
+    /** How long a cut waits for the logs of new and undeleted topics. */
+    private static final int MAX_OPENING_MS = 30_000;
+    
 
     private final BackupContext context;
     private final CutSources sources;
@@ -67,7 +73,9 @@ final class LocalCut {
         topics = TopicScope.savedIds(prepared, attempt.getExcludedTopics());
         unpinAtMs = context.clock().monotonicMs() + MAX_PIN_MS;
         offsets = OffsetSnapshot.take(job, sources.groups(), context);
-        shareOffsets = offsets.readShareOffsets(job, sources.shares(), topics);
+        // A deleted topic may be back before the ends are noted.
+        shareOffsets = offsets.readShareOffsets(job, sources.shares(),
+                Stream.concat(topics.stream(), prepared.deletions().keptById().keySet().stream()).collect(Collectors.toSet()));
         awaitDecidedCommits(job); // one that hangs must not make the others wait
     }
 
@@ -110,44 +118,43 @@ final class LocalCut {
     void noteEnds(BackupJob job, KnownCopies copies, long metadataEndOffset) throws IOException {
         ClusterImage image = context.awaitImage(job, "the topics of the restore point",
                 each -> each.endOffset() >= metadataEndOffset);
-        addCreatedTopics(image);
-        pin(job, copies, name -> !name.equals(RegistryTopic.NAME));
-        for (TopicIdPartition each : unopenedLogs(image))
-            pinOnceOpen(job, each, copies);
+        topics = TopicScope.savedIds(image, attempt.getExcludedTopics());
+        // Its offsets may have arrived after they were noted.
+        if (topics.stream().anyMatch(prepared.mirrors()::isBeingRestored))
+            throw new TransientFailure("A topic was restored during the restore point.");
+        pin(job, copies, id -> !id.topic().equals(RegistryTopic.NAME));
+        pinOpeningLogs(job, copies, image);
     }
 
-    /** A topic that has come back may have offsets that were not noted. */
-    private void addCreatedTopics(ClusterImage image) throws TransientFailure {
-        Set<Uuid> current = TopicScope.savedIds(image, attempt.getExcludedTopics());
-        if (current.stream().anyMatch(
-                each -> prepared.deletions().isKept(each) || prepared.mirrors().isBeingRestored(each)))
-            throw new TransientFailure("A topic was undeleted or restored during the restore point.");
-        topics = current;
+    private void pinOpeningLogs(BackupJob job, KnownCopies copies, ClusterImage image) throws IOException {
+        long deadlineMs = context.clock().monotonicMs() + MAX_OPENING_MS;
+        for (Set<TopicIdPartition> left = openingLogs(image); !left.isEmpty(); left = openingLogs(image)) {
+            if (context.clock().monotonicMs() > deadlineMs)
+                throw new TransientFailure("The new or undeleted partition " + left.iterator().next().topicPartition()
+                        + " is not ready: check 'tidemark cluster status'.");
+            job.pause(LOG_POLL_MS);
+            pin(job, copies, left::contains);
+        }
     }
 
-    /** Returns the partitions that have this broker as their first leader, and were not ready to be noted. */
-    private List<TopicIdPartition> unopenedLogs(ClusterImage image) {
+    /** Returns the partitions of an image that were not ready to be noted, and are worth waiting for. */
+    private Set<TopicIdPartition> openingLogs(ClusterImage image) {
         Set<TopicIdPartition> noted = logs.stream().map(each -> each.mark().id()).collect(Collectors.toSet());
         return image.topics().all().stream()
                 .filter(topic -> topics.contains(topic.id()) && !topic.name().equals(RegistryTopic.NAME))
                 .flatMap(topic -> IntStream.range(0, topic.partitions().size())
-                        .filter(number -> isFirstLeader(topic.partitions().get(number)))
+                        .filter(number -> mayBeOpening(topic, number))
                         .mapToObj(number -> new TopicIdPartition(topic.id(), number, topic.name())))
-                .filter(each -> !noted.contains(each)).toList();
+                .filter(each -> !noted.contains(each)).collect(Collectors.toSet());
     }
 
-    private boolean isFirstLeader(PartitionImage partition) {
-        return partition.leader() == context.brokerId() && partition.leaderEpoch() == FIRST_EPOCH;
-    }
-
-    private void pinOnceOpen(BackupJob job, TopicIdPartition id, KnownCopies copies) throws IOException {
-        LogPin pin = new LogPin(copies.tailOffset(id), heldUntil(isClosed, context.clock(), unpinAtMs));
-        try {
-            logs.add(new LeaderAccess(context.broker(), id, FIRST_EPOCH).run(job, "the leader",
-                    partition -> PinnedLog.of(partition, pin)));
-        } catch (DeletedTopicFailure e) {
-            LOG.debug("Leaving {} out of the restore point: {}", id, e.getMessage());
-        }
+    /** Whether this broker still leads a partition, as its first leader or after an undelete. */
+    private boolean mayBeOpening(TopicImage topic, int number) {
+        ClusterImage image = context.image();
+        PartitionImage now = image.topics().partition(topic.id(), number);
+        int epoch = topic.partitions().get(number).leaderEpoch();
+        return now != null && now.leader() == context.brokerId() && now.leaderEpoch() == epoch
+                && (epoch == Era.firstEpoch(Era.of(epoch)) || !image.deletions().of(topic.id()).isEmpty());
     }
 
     /** Returns the partitions that were noted. Schemas come last, so that each record of the point finds its own. */
@@ -157,19 +164,20 @@ final class LocalCut {
         if (!pauses.stream().allMatch(CoordinatorRuntime.EpochResult::value))
             throw new TransientFailure(
                     "The cut has taken longer than backup.commit.pause.max.ms, or a transaction coordinator has moved.");
-        pin(job, copies, RegistryTopic.NAME::equals);
+        pin(job, copies, id -> id.topic().equals(RegistryTopic.NAME));
         List<LedPartition> noted = new ArrayList<>(offsets.partitions());
         pauses.forEach(each -> noted.add(LeaderReports.of(each.partition(), each.leaderEpoch())));
         logs.forEach(each -> noted.add(LeaderReports.of(each.mark().id(), each.mark().leaderEpoch())));
         return noted;
     }
 
-    private void pin(BackupJob job, KnownCopies copies, Predicate<String> isDue) throws IOException {
+    /** An undeleted log is not ready while it lacks markers that the other partitions of their transactions have. */
+    private void pin(BackupJob job, KnownCopies copies, Predicate<TopicIdPartition> isDue) throws IOException {
         BooleanSupplier isHeld = heldUntil(isClosed, context.clock(), unpinAtMs);
         logs.addAll(job.<List<PinnedLog>>call(done -> context.broker().replicas().collect(shard -> shard
                 .partitions().stream()
-                .filter(each -> each.isLeader() && isDue.test(each.id().topic())
-                        && topics.contains(each.id().topicId()))
+                .filter(each -> each.isLeader() && isDue.test(each.id()) && topics.contains(each.id().topicId())
+                        && sources.interrupted().areReplicated(shard, each))
                 .flatMap(
                         each -> PinnedLog.of(each, new LogPin(copies.tailOffset(each.id()), isHeld)).stream())
                 .toList(), done)));
@@ -186,7 +194,8 @@ final class LocalCut {
 
     List<BlockAddress> writeOffsets(BlockWriter writer) throws IOException {
         List<BlockAddress> blocks = new ArrayList<>(offsets.write(writer, topics));
-        blocks.addAll(writer.packAll(BlockKind.OFFSETS, shareOffsets.iterator()));
+        blocks.addAll(writer.packAll(BlockKind.OFFSETS, shareOffsets.stream()
+.filter(each -> topics.contains(Uuid.fromString(each.getTopicId()))).iterator()));
         return blocks;
     }
 

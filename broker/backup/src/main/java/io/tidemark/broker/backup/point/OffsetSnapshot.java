@@ -68,10 +68,11 @@ record OffsetSnapshot(List<CommittedState<GroupsState>> coordinators, ClusterIma
     private Stream<SavedOffsets> offsetsOf(String group, OffsetTable offsets, Set<Uuid> saved) {
         Map<Uuid, List<SavedOffsets.Entry>> byTopic = new TreeMap<>();
         new OffsetPlaces(image).view(group, offsets).forEach((partition, committed) -> {
-            TopicImage topic = image.topics().topic(partition.topic());
-            if (topic != null && saved.contains(topic.id())
-                    && (committed.topicId().equals(topic.id()) || committed.topicId().equals(Uuid.ZERO_UUID)))
-                byTopic.computeIfAbsent(topic.id(), _ -> new ArrayList<>())
+            // The id also identifies a topic that is undeleted after this snapshot.
+            TopicImage named = image.topics().topic(partition.topic());
+            Uuid id = named != null && committed.topicId().equals(Uuid.ZERO_UUID) ? named.id() : committed.topicId();
+            if (saved.contains(id))
+                byTopic.computeIfAbsent(id, _ -> new ArrayList<>())
                         .add(SavedOffsets.Entry.newBuilder()
                                 .setPartition(partition.partition()).setOffset(committed.offset())
                                 .setLeaderEpoch(committed.leaderEpoch())

@@ -42,9 +42,6 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
 
     private static final Logger LOG = LoggerFactory.getLogger(PointRun.class);
 
-    /** @param image newer than the cut; it proves that no other broker has led any part of it */
-    private record ConfirmedCut(ClusterImage image, List<TopicImage> topics) {}
-
     /** Returns the point once it is in the store and in the metadata. */
     RestorePoint run(boolean isFull) throws IOException {
         context.requireLevel();
@@ -53,7 +50,7 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         copyBulk(attempt);
         RestorePoint point;
         try {
-            ConfirmedCut cut = cut(attempt);
+            CutScope cut = cut(attempt);
             RestorePoint.Builder begun = describe(attempt, cut.image());
             job.enter("Copying the last records", 0);
             point = complete(begun, cut, runPhase(attempt, PointStep.Phase.COPY_REST));
@@ -129,21 +126,19 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         }
     }
 
-    private ConfirmedCut cut(PointStep attempt) throws IOException {
+    private CutScope cut(PointStep attempt) throws IOException {
         job.enter("Noting offsets", 0);
         requireLeaders();
         runPhase(attempt, PointStep.Phase.PREPARE);
         runPhase(attempt, PointStep.Phase.PAUSE_COMMITS);
         runPhase(attempt, PointStep.Phase.NOTE_OFFSETS);
-        // No commit or offset of the point can depend on a topic that is created after this.
         ClusterImage paused = context.synchronize(job);
         runPhase(attempt.toBuilder().setMetadataEndOffset(paused.endOffset()).build(),
                 PointStep.Phase.NOTE_ENDS);
         StepResult noted = runPhase(attempt, PointStep.Phase.RESUME_COMMITS);
-        ClusterImage image = context.synchronize(job);
-        List<TopicImage> topics = TopicScope.savedSince(paused, image, excludedTopics());
-        LeaderReports.requireAll(TopicScope.inCut(image, topics), noted);
-        return new ConfirmedCut(image, topics);
+        CutScope cut = new CutScope(paused, context.synchronize(job), excludedTopics());
+        cut.requireNoted(noted);
+        return cut;
     }
 
     private StepResult runPhase(PointStep attempt, PointStep.Phase phase) throws IOException {
@@ -165,12 +160,13 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
     }
 
     /** Adds the brokers' blocks, and stores the metadata. */
-    private RestorePoint complete(RestorePoint.Builder point, ConfirmedCut cut, StepResult copied)
+    private RestorePoint complete(RestorePoint.Builder point, CutScope cut, StepResult copied)
             throws IOException {
         SavedMetadata metadata = new SavedMetadata(context.broker().config(), cut.image());
         Set<String> deleted = Set.copyOf(copied.getDeletedTopicIdsList());
         List<SavedTopic> topics = metadata.describe(
-                cut.topics().stream().filter(each -> !deleted.contains(each.id().toString())).toList());
+                cut.topics().stream().filter(each -> !deleted.contains(each.id().toString())).toList(),
+cut::partitionCount);
         // A time before a deletion must not select a point that lacks the topic.
         if (topics.size() < cut.topics().size())
             point.setTimeMs(Math.max(point.getTimeMs(), context.clock().agreedMs()));

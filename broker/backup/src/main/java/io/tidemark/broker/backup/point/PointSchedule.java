@@ -11,13 +11,18 @@ import io.tidemark.broker.backup.store.PointExpiry;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SecretCipher;
+
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.status.BackupResponse;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +37,7 @@ public final class PointSchedule {
     private static final int RETRY_MS = 500;
     private static final int FIRST_BACKOFF_MS = 2_000;
     private static final int MAX_BACKOFF_MS = 60_000;
+    private static final int MAX_NAMED_TOPICS = 10;
 
     /** Expiry lists all objects, so it runs only so often in each retention time, but at least hourly. */
     private static final int EXPIRIES_PER_RETENTION = 8;
@@ -95,8 +101,10 @@ public final class PointSchedule {
     public BackupResponse create(BackupJob job, boolean isFull) throws IOException {
         long beganMs = context.clock().monotonicMs();
         RestorePoint point;
+        List<String> undeleted;
         try {
             point = attempt(job, isFull);
+            undeleted = undeletedOutside(point);
         } catch (IOException | RuntimeException e) {
             failures.incrementAndGet();
             notBeforeMs = context.clock().monotonicMs() + backoff.nextMs();
@@ -117,7 +125,20 @@ public final class PointSchedule {
         if (point.getOmittedSecretCount() > 0)
             response.addWarnings(
                     "The point lacks the users, mirrors and secret configs: set backup.passphrase.");
+        for (String each : undeleted)
+            response.addWarnings("The point lacks the topic " + each + ", which was undeleted meanwhile: make another one.");
         return response.build();
+    }
+
+    /** Returns the topics that exist again, but were deleted when the point needed them. */
+    private List<String> undeletedOutside(RestorePoint point) throws IOException {
+        ClusterImage image = context.image();
+        Map<String, String> namesById = TopicScope.saved(image, context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS)).stream()
+                .filter(each -> !image.deletions().of(each.id()).isEmpty())
+                .collect(Collectors.toMap(each -> each.id().toString(), TopicImage::name));
+        if (!namesById.isEmpty())
+            context.reader(point.getHistory()).topicsOf(point).forEach(each -> namesById.remove(each.getId()));
+        return namesById.values().stream().sorted().limit(MAX_NAMED_TOPICS).toList();
     }
 
     private RestorePoint attempt(BackupJob job, boolean isFull) throws IOException {

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclPermissionType;
 
@@ -35,11 +36,12 @@ record SavedMetadata(NodeConfig node, ClusterImage image) {
             TopicKeys.RETENTION_BYTES, TopicKeys.DELETE_RETENTION_MS, TopicKeys.MIN_COMPACTION_LAG_MS,
             TopicKeys.MAX_MESSAGE_BYTES, TopicKeys.MESSAGE_TIMESTAMP_TYPE);
 
-    List<SavedTopic> describe(List<TopicImage> topics) {
+    List<SavedTopic> describe(List<TopicImage> topics, ToIntFunction<TopicImage> partitionCount) {
         TopicConfig defaults = new TopicSettings(node, image).of("");
         Map<String, String> decisive = DECISIVE.stream()
                 .collect(Collectors.toMap(ConfigKey::name, key -> text(defaults, key)));
-        return topics.stream().map(each -> describeTopic(each).putAllDefaults(decisive).build()).toList();
+        return topics.stream().map(each -> describeTopic(each).setPartitionCount(partitionCount.applyAsInt(each))
+.putAllDefaults(decisive).build()).toList();
     }
 
     private static <T> String text(TopicConfig config, ConfigKey<T> key) {
@@ -50,7 +52,6 @@ record SavedMetadata(NodeConfig node, ClusterImage image) {
         PartitionImage first = topic.partitions().get(0);
         MirroredTopicChanged mirrored = image.mirrors().topic(topic.id());
         return SavedTopic.newBuilder().setId(topic.id().toString()).setName(topic.name())
-                .setPartitionCount(topic.partitions().size())
                 .setReplicationFactor(Math.max(1, first.replicas().size() - first.addingReplicas().size()))
                 .putAllConfigs(image.configs().of(ConfigResource.topic(topic.name())).values())
                 .setMirrored(mirrored == null || mirrored.getMirror().isEmpty() ? ByteString.EMPTY

@@ -25,14 +25,6 @@ final class TopicScope {
         return saved(image, excludedTopics).stream().map(TopicImage::id).collect(Collectors.toSet());
     }
 
-    /** Leaves out the topics that an earlier image lacks, except that of the schemas, which any record may need. */
-    static List<TopicImage> savedSince(ClusterImage earlier, ClusterImage image, String excludedTopics) {
-        return saved(image, excludedTopics).stream()
-                .filter(each -> earlier.topics().topic(each.id()) != null
-                        || each.name().equals(RegistryTopic.NAME))
-                .toList();
-    }
-
     /** Returns the saved topics and the coordinators': the leaders of all their partitions take part in a cut. */
     static List<TopicImage> inCut(ClusterImage image, List<TopicImage> saved) {
         return Stream.concat(saved.stream(),

@@ -9,6 +9,7 @@ import io.tidemark.broker.transaction.TransactionKeys;
 import io.tidemark.broker.transaction.coordinator.CommitPauses;
 import io.tidemark.broker.transaction.coordinator.DeletedTopicMarkers;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
+import io.tidemark.broker.transaction.partition.InterruptedTransactions;
 import io.tidemark.broker.transaction.partition.MarkerAppends;
 import io.tidemark.broker.transaction.partition.MarkerSender;
 import io.tidemark.broker.transaction.partition.OffsetTransactionCompletion;
@@ -62,6 +63,10 @@ public final class TransactionService implements BrokerService {
 
     public CommitPauses commitPauses() {
         return transactions.commitPauses();
+    }
+
+    public InterruptedTransactions interrupted() {
+        return verifier.interrupted();
     }
 
     /** Returns the verifier of transactional batches. */

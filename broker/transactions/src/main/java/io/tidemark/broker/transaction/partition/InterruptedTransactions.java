@@ -4,6 +4,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -40,6 +41,9 @@ public final class InterruptedTransactions {
     private final Map<TopicIdPartition, AppliedMarkers> applied = new ConcurrentHashMap<>();
     private final Set<TopicIdPartition> awaited = ConcurrentHashMap.newKeySet();
 
+    /** The offset after the last marker that this broker has appended, for some of the same partitions. */
+    private final Map<TopicIdPartition, OffsetAndEpoch> markerEnds = new ConcurrentHashMap<>();
+
     InterruptedTransactions(MetadataCache images, ReplicaHost replicas, Clock clock) {
         this.images = images;
         this.replicas = replicas;
@@ -52,6 +56,7 @@ public final class InterruptedTransactions {
         if (withHistory.isEmpty() && applied.isEmpty())
             return;
         applied.keySet().removeIf(each -> !isLedHere(each));
+        markerEnds.keySet().removeIf(each -> !isLedHere(each));
         for (Uuid id : delta.deletionsChanged() ? withHistory : delta.topics().keySet()) {
             TopicImage topic = delta.after().topics().topic(id);
             if (topic == null || withMarkers(id) == null)
@@ -85,6 +90,17 @@ public final class InterruptedTransactions {
         });
     }
 
+    /**
+     * Appends the markers that a leader lacks, on its shard, and returns whether all are below its high watermark. Those
+     * of earlier leaders are, once it knows that offset.
+     */
+    public boolean areReplicated(ShardReplicas on, Partition leader) {
+        if (!end(on, leader.id().topicPartition()))
+            return false;
+        OffsetAndEpoch last = markerEnds.get(leader.id());
+        return last == null || last.leaderEpoch() != leader.log().latestEpoch() || last.offset() <= leader.log().highWatermark();
+    }
+
     /** Appends the markers that a partition lacks, on its shard; returns false if it cannot take them now. */
     boolean end(ShardReplicas on, TopicPartition name) {
         ClusterImage image = images.get();
@@ -102,10 +118,12 @@ public final class InterruptedTransactions {
                 history);
         if (now.equals(applied.get(here.id())))
             return true;
-        for (TransactionEnd each : due(here.log(), history))
+        for (TransactionEnd each : due(here.log(), history)) {
             here.append(new ProduceRequest(each.marker(clock.wallMs()), each.origin(), 1,
                     MarkerAppends.TIMEOUT_MS,
                     ProduceRequest.ANY_EPOCH, _ -> {}));
+            markerEnds.put(here.id(), new OffsetAndEpoch(here.log().nextOffset(), now.leaderEpoch()));
+        }
         if (!due(here.log(), history).isEmpty())
             return false;
         applied.put(here.id(), now);

@@ -37,6 +37,9 @@ final class RetentionGrace {
 
     /** Returns the configuration that a topic's logs have now. */
     LogConfig extend(TopicImage topic, LogConfig config) {
+        // Until a restore has finished, the operator may still choose a longer retention for all its records.
+        if (images.get().mirrors().isBeingRestored(topic.id()))
+            return config.with(LogConfig.Retention.FOR_EVER);
         long retentionMs = config.retention().ms();
         List<PastDeletion> deletions = images.get().deletions().of(topic.id());
         if (deletions.isEmpty() || retentionMs < 0 || retentionMs > clock.wallMs())

@@ -11,6 +11,9 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.PartitionChanged;
+import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
@@ -197,6 +200,20 @@ class ReplicaHostTest {
         assertThat(hosted().getFirst().log().config().retention().ms()).isEqualTo(530_000);
 
         scheduler.runForMs(RetentionGrace.CHECK_MS, 100_000);
+        assertThat(hosted().getFirst().log().config().retention().ms()).isEqualTo(30_000);
+    }
+
+    @Test
+    void nothingExpiresWhileATopicIsBeingRestored() {
+        keepDeletedTopics();
+        register();
+        apply(Events.config(ConfigResourceType.TOPIC, "orders", Map.of("retention.ms", "30000")),
+                Events.record().setMirroredTopicChanged(MirroredTopicChanged.newBuilder()
+                        .setTopicId(UuidValues.of(FOUND)).setRestorePoint("h-1")).build());
+        assertThat(hosted().getFirst().log().config().retention().ms()).isNegative();
+
+        apply(Events.mirrored(FOUND, "", true), Events.record().setPartitionChanged(PartitionChanged.newBuilder()
+                .setTopicId(UuidValues.of(FOUND)).setLeaderEpoch(9).setPartitionEpoch(9)).build());
         assertThat(hosted().getFirst().log().config().retention().ms()).isEqualTo(30_000);
     }
 

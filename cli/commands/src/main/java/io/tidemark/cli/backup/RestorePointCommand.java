@@ -46,7 +46,7 @@ final class RestorePointCommand extends BackupJobCommand {
     @Option(names = "--skip-secrets", description = "Restore no users, mirrors and secret configs, as when the passphrase is lost.")
     private boolean skipSecrets;
 
-    @Option(names = "--allow-expiry", description = "Restore topics even if retention will delete most of their records at once.")
+    @Option(names = "--allow-expiry", description = "Restore topics even if retention will delete most of their records soon.")
     private boolean allowExpiry;
 
     @Option(names = "--dry-run", description = "Show the point and the topics, and change nothing.")

@@ -16,6 +16,8 @@ final class BatchRun {
     private long baseOffset;
     private long endOffset;
     private int lastEpoch = -1;
+    private long firstTimestampMs;
+    private long maxTimestampMs;
     private int bytes;
     private boolean hasGaps;
 
@@ -43,6 +45,9 @@ final class BatchRun {
             baseOffset = Math.min(baseOffset, batch.baseOffset());
             endOffset = batch.nextOffset();
             lastEpoch = Math.max(lastEpoch, batch.leaderEpoch());
+            maxTimestampMs = Math.max(maxTimestampMs, batch.maxOrBaseTimestamp());
+            if (firstTimestampMs == 0)
+                firstTimestampMs = maxTimestampMs;
             bytes += batch.sizeInBytes();
             at += batch.sizeInBytes();
         } while (at < whole && endOffset < mark.endOffset());
@@ -73,7 +78,7 @@ final class BatchRun {
 
     LogExtent.Builder toExtent(LogExtent.Layout layout, BlockAddress block) {
         return LogExtent.newBuilder().setBaseOffset(baseOffset).setEndOffset(endOffset)
-                .setLastEpoch(lastEpoch)
+                .setLastEpoch(lastEpoch).setFirstTimestampMs(firstTimestampMs).setMaxTimestampMs(maxTimestampMs)
                 .setBytes(bytes).setLayout(layout).setBlock(block);
     }
 }

@@ -86,6 +86,8 @@ final class ExtentChain {
             return;
         LogExtent page = sealed.getLast().toBuilder().setLayout(LogExtent.Layout.PAGE)
                 .setBaseOffset(sealed.getFirst().getBaseOffset()).setBytes(bytesOf(sealed))
+                .setFirstTimestampMs(sealed.getFirst().getFirstTimestampMs())
+                .setMaxTimestampMs(sealed.stream().mapToLong(LogExtent::getMaxTimestampMs).max().orElseThrow())
                 .setBlock(writer.seal(BlockKind.EXTENTS, BlockWriter.encode(sealed))).build();
         sealed.clear();
         extents.add(page);

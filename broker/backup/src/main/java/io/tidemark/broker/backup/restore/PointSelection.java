@@ -65,7 +65,8 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
     /** Returns the point of an earlier run of this restore, so that a repetition does not take a newer one. */
     private Optional<String> begunFrom(RestoreArguments arguments) {
         if (!arguments.hasTopic())
-            return image.mirrors().byTopicId().values().stream().map(MirroredTopicChanged::getRestorePoint)
+            return image.mirrors().byTopicId().values().stream().filter(each -> !each.getRestoredAlone())
+.map(MirroredTopicChanged::getRestorePoint)
                     .filter(each -> !each.isEmpty()).findFirst();
         return Optional
                 .ofNullable(image.topics().topic(RestorePlan.nameHere(arguments, arguments.getTopic())))
@@ -96,7 +97,11 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
     private List<PointName> history(String wanted, boolean prefersOwn) throws IOException {
         SortedMap<String, List<PointName>> histories = catalog.list();
         String own = image.backup().getNewest().getHistory();
-        if (!wanted.isEmpty() || (prefersOwn && histories.containsKey(own)))
+        boolean wantsOwn = wanted.isEmpty() && prefersOwn && image.backup().hasNewest();
+        if (wantsOwn && !histories.containsKey(own))
+            throw new IOException("The backup lacks this cluster's history " + own
+                    + ": check backup.url, or choose another one with --history. " + SEE_LIST);
+        if (wantsOwn || !wanted.isEmpty())
             histories.keySet().retainAll(Set.of(wanted.isEmpty() ? own : wanted));
         if (histories.isEmpty())
             throw new IOException(wanted.isEmpty() ? "The backup has no restore point: check backup.url."

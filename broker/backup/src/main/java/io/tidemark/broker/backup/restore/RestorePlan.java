@@ -13,6 +13,7 @@ import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
@@ -41,10 +42,6 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
             TopicKeys.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
             TopicKeys.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());
 
-    /** It warns if the point's age is more than this part of a topic's retention time. */
-    private static final int EXPIRED_ONE_IN = 10;
-    /** Beyond this part, it refuses. */
-    private static final int MOSTLY_EXPIRED_ONE_IN = 2;
     private static final int MAX_NAMED_TOPICS = 10;
 
     /** @param defaults those of its former brokers */
@@ -68,11 +65,10 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
             return target.getConfigsOrDefault(key.name(), defaults.getOrDefault(key.name(), "")).strip();
         }
 
-        private boolean losesRecordsAfter(long ageMs, int oneIn) {
-            return bytes > 0 && config(TopicKeys.CLEANUP_POLICY).contains("delete")
-                    && TopicKeys.RETENTION_MS
-                            .parse(config(TopicKeys.RETENTION_MS)) instanceof Parsed.Good<Long> retentionMs
-                    && retentionMs.value() >= 0 && ageMs > retentionMs.value() / oneIn;
+        /** Returns a negative number if its records do not expire. */
+        long retentionMs() {
+            return config(TopicKeys.CLEANUP_POLICY).contains("delete")
+                    && TopicKeys.RETENTION_MS.parse(config(TopicKeys.RETENTION_MS)) instanceof Parsed.Good<Long> parsed ? parsed.value() : -1;
         }
 
         RestoredTopicSummary summary() {
@@ -99,8 +95,8 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
         List<PlannedTopic> topics = new ArrayList<>();
         for (SavedTopic each : saved) {
             List<SavedRange> partitions = Objects.requireNonNull(ranges.get(Uuid.fromString(each.getId())));
-            RestoreTarget target = target(each, arguments, image.brokers().all().size())
-                    .setState(state(point, each, partitions)).build();
+            RestoreTarget target = target(each, arguments, image)
+.setState(state(point, each, partitions).setRestoredAlone(arguments.hasTopic())).build();
             topics.add(new PlannedTopic(target, each.getDefaultsMap(),
                     partitions.stream().mapToLong(SavedRange::bytes).sum(), wasFinished(target, image)));
         }
@@ -161,21 +157,26 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
                 : "The topic " + existing.name() + " exists. " + remedy);
     }
 
-    private static RestoreTarget.Builder target(SavedTopic saved, RestoreArguments arguments, int brokers)
-            throws IOException {
+    private static RestoreTarget.Builder target(SavedTopic saved, RestoreArguments arguments, ClusterImage image)
+ throws IOException {
         RestoreTarget.Builder target = RestoreTarget.newBuilder()
                 .setName(nameHere(arguments, saved.getName()))
                 .setPartitionCount(saved.getPartitionCount())
                 .setReplicationFactor(arguments.getReplicationFactor() > 0 ? arguments.getReplicationFactor()
-                        : Math.min(saved.getReplicationFactor(), brokers))
+                        : Math.min(saved.getReplicationFactor(), image.brokers().all().size()))
                 .putAllConfigs(saved.getConfigsMap());
         DROPPED_CONFIGS.forEach(target::removeConfigs);
-        target.putAllConfigs(arguments.getConfigsMap());
+        TopicImage begun = image.topics().topic(target.getName());
+        if (begun != null)
+            target.setReplicationFactor(begun.partitions().get(0).replicas().size() - begun.partitions().get(0).addingReplicas().size())
+                    .putAllConfigs(image.configs().of(ConfigResource.topic(begun.name())).values());
+        if (begun == null || image.mirrors().isBeingRestored(begun.id()))
+            target.putAllConfigs(arguments.getConfigsMap());
         return arguments.hasTopic() ? target
                 : target.setMirrored(MirroredTopicChanged.parseFrom(saved.getMirrored()));
     }
 
-    private static MirroredTopicChanged state(RestorePoint point, SavedTopic saved,
+    private static MirroredTopicChanged.Builder state(RestorePoint point, SavedTopic saved,
             List<SavedRange> partitions) {
         MirroredTopicChanged.Builder state = MirroredTopicChanged.newBuilder()
                 .setRestorePoint(PointName.of(point).toString())
@@ -187,37 +188,38 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
                 state.addBoundsBuilder().setPartition(number).setBaseOffset(range.baseOffset())
                         .setLogStartOffset(range.startOffset());
         }
-        return state.build();
+        return state;
     }
 
     List<PlannedTopic> unfinished() {
         return topics.stream().filter(each -> !each.wasFinished()).toList();
     }
 
-    /** Records keep their timestamps, so retention counts the time since the point too. */
-    Optional<String> retentionWarning(long nowMs) {
-        List<String> names = unfinished().stream()
-                .filter(each -> each.losesRecordsAfter(nowMs - point.getTimeMs(), EXPIRED_ONE_IN))
-                .map(each -> each.target().getName()).toList();
-        return names.isEmpty() ? Optional.empty() : Optional.of("Retention will delete the records of "
-                + abbreviate(names)
-                + " that have expired since the point. To keep them, restore with --config retention.ms=-1.");
+    /** A restore of the cluster adds the settings before its topics; an operator may have removed some since. */
+    boolean hasRestoredSettings(ClusterImage image) {
+        return topics.stream().filter(PlannedTopic::wasFinished)
+                .map(each -> Objects.requireNonNull(image.topics().topic(each.target().getName())))
+                .anyMatch(each -> !Objects.requireNonNull(image.mirrors().topic(each.id())).getRestoredAlone());
     }
 
-    /** Throws if retention would undo most of the restore of a topic. One that has begun may continue. */
-    void requireRetained(long nowMs, ClusterImage image) throws IOException {
-        List<String> names = topics.stream()
-                .filter(each -> each.losesRecordsAfter(nowMs - point.getTimeMs(), MOSTLY_EXPIRED_ONE_IN))
-                .map(each -> each.target().getName()).filter(name -> image.topics().topic(name) == null)
-                .toList();
-        if (!names.isEmpty())
-            throw new IOException("The restore point " + PointName.of(point)
-                    + " is older than half the retention time of " + abbreviate(names)
-                    + ", so most or all of these records may be deleted right after the restore. "
-                    + "Keep them with --config retention.ms=-1, or accept that with --allow-expiry.");
+    /** Returns a sentence for each option that comes too late for the topics of an earlier run. */
+    List<String> ignoredOptions(RestoreArguments arguments) {
+        List<String> ignored = new ArrayList<>();
+        List<PlannedTopic> configured = topics.stream().filter(each -> !each.target().getConfigsMap().entrySet()
+                .containsAll(arguments.getConfigsMap().entrySet())).toList();
+        if (!configured.isEmpty())
+            ignored.add("--config has no effect on " + namesOf(configured) + ", which an earlier run has finished: "
+                    + "use 'tidemark configs set'. To get expired records back, delete the topic and restore it again.");
+        List<PlannedTopic> placed = topics.stream()
+                .filter(each -> each.target().getReplicationFactor() != arguments.getReplicationFactor()).toList();
+        if (arguments.getReplicationFactor() > 0 && !placed.isEmpty())
+            ignored.add("--replication-factor has no effect on " + namesOf(placed)
+                    + ", which an earlier run has created: reassign the partitions.");
+        return ignored;
     }
 
-    private static String abbreviate(List<String> names) {
+    static String namesOf(List<PlannedTopic> topics) {
+        List<String> names = topics.stream().map(each -> each.target().getName()).toList();
         return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED_TOPICS)))
                 + (names.size() > MAX_NAMED_TOPICS ? " and other topics" : "");
     }

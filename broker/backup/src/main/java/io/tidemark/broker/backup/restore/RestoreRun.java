@@ -8,6 +8,7 @@ import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.job.TransientFailure;
 import io.tidemark.broker.backup.store.BackupKeys;
+import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
@@ -65,12 +66,14 @@ public final class RestoreRun {
         job.enter("Reading the restore point", 0);
         ClusterImage image = context.synchronize(job);
         RestorePoint point = new PointSelection(context.catalog(), image).toRestore(arguments);
-        RestorePlan plan = RestorePlan.of(context.reader(point.getHistory()), point, arguments, image);
+        BlockReader blocks = context.reader(point.getHistory());
+        RestorePlan plan = RestorePlan.of(blocks, point, arguments, image);
+        RetentionForecast retention = new RetentionForecast(plan, blocks, context.clock().wallMs());
         if (!arguments.getAllowExpiry())
-            plan.requireRetained(context.clock().wallMs(), image);
-        // Once a topic is finished, so are the settings; an operator may have removed some of them since.
-        List<MetadataRecord> settings = arguments.hasTopic()
-                || plan.unfinished().size() < plan.topics().size() ? List.of() : readSettings(point);
+            retention.requireMostRetained();
+        defects.addAll(plan.ignoredOptions(arguments));
+        boolean hasSettings = plan.hasRestoredSettings(image);
+        List<MetadataRecord> settings = arguments.hasTopic() || hasSettings ? List.of() : readSettings(point);
         if (!arguments.getDryRun()) {
             LOG.info("Restoring {} topics from restore point {}", plan.unfinished().size(),
                     PointName.of(point));
@@ -81,7 +84,9 @@ public final class RestoreRun {
         BackupResponse.Builder response = BackupResponse.newBuilder().addPoints(PointCatalog.summaryOf(point))
                 .addAllDefects(defects);
         plan.topics().forEach(each -> response.addTopics(each.summary()));
-        plan.retentionWarning(context.clock().wallMs()).ifPresent(response::addWarnings);
+        retention.warning().ifPresent(response::addWarnings);
+        if (hasSettings && !arguments.hasTopic())
+            response.addWarnings("An earlier run has restored the settings. Secrets or configs that it left out are still missing.");
         return response.build();
     }
 

@@ -8,11 +8,17 @@ import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.BackupChanged;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.PointIdentity;
+import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.PointSummary;
 import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class PointSelectionTest {
@@ -69,6 +75,26 @@ class PointSelectionTest {
 
         arguments.getSelectorBuilder().setHistory(ModelledBackup.HISTORY);
         assertThat(selected()).isEqualTo(5);
+    }
+
+    @Test
+    void anotherHistoryNeverStandsInForTheClustersLostOne() throws IOException {
+        PointSelection selection = new PointSelection(backup.catalog, ClusterImage.EMPTY.replay(Events.record()
+                .setBackupChanged(BackupChanged.newBuilder().setNewest(PointIdentity.newBuilder().setHistory("ffffffffffff").setNumber(1))).build()));
+
+        assertThatThrownBy(() -> selection.toVerify(arguments.getSelector())).hasMessageContaining("lacks this cluster's history");
+        arguments.getSelectorBuilder().setHistory(ModelledBackup.HISTORY);
+        assertThat(selection.toVerify(arguments.getSelector()).getNumber()).isEqualTo(5);
+    }
+
+    @Test
+    void theRestoreOfASingleTopicDoesNotChooseThePointForTheCluster() throws IOException {
+        Uuid id = new Uuid(1, 1);
+        ClusterImage image = ClusterImage.EMPTY.replay(Events.topic(id, "orders"))
+                .replay(Events.record().setMirroredTopicChanged(MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(id))
+                        .setRestorePoint(ModelledBackup.HISTORY + "-3").setRestoredAlone(true)).build());
+
+        assertThat(new PointSelection(backup.catalog, image).toRestore(arguments.build()).getNumber()).isEqualTo(5);
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -87,8 +88,17 @@ record SettingsRestoration(MirrorBatch batch, DecisionContext context) {
         return missing.isEmpty() ? Optional.empty() : set(resource, missing);
     }
 
-    /** Sets configs through the decision that serves clients. */
+    /** Sets configs, or reports why they are invalid. */
     Optional<Refusal> set(ConfigResource resource, Map<String, String> configs) {
+        return set(resource, configs, problem -> {
+            batch.report("config", resource.name(), problem, true);
+            return Optional.empty();
+        });
+    }
+
+    /** Sets configs through the decision that serves clients. */
+    Optional<Refusal> set(ConfigResource resource, Map<String, String> configs,
+            Function<String, Optional<Refusal>> ifInvalid) {
         // Kafka has the same names, but addresses the defaults of the cluster as a broker without a name.
         var type = org.apache.kafka.common.config.ConfigResource.Type
                 .valueOf(resource.equals(ConfigResource.CLUSTER_DEFAULT) ? "BROKER" : resource.type().name());
@@ -101,8 +111,8 @@ record SettingsRestoration(MirrorBatch batch, DecisionContext context) {
         var decided = new IncrementalAlterConfigs().decide(batch.image(), request, context);
         String error = decided.response().responses().getFirst().errorMessage();
         if (error != null)
-            batch.report("config", resource.name(), "Failed to set %s of %s: %s"
-                    .formatted(String.join(", ", new TreeSet<>(configs.keySet())), resource, error), true);
+            return ifInvalid.apply("Failed to set %s of %s: %s"
+                    .formatted(String.join(", ", new TreeSet<>(configs.keySet())), resource, error));
         return batch.add(decided.records());
     }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record TopicRestoration(MirrorBatch batch, DecisionContext context) {
     private static final String TIERED = TopicKeys.REMOTE_STORAGE_ENABLE.name();
 
-    /** Creates a topic, or adds further partitions to one that is too large for a single batch. */
+    /** Creates a topic. An unfinished one gets the changed configs, and the partitions that a single batch had no room for. */
     Optional<Refusal> create(RestoreTarget target) {
         TopicImage topic = batch.image().topics().topic(target.getName());
         if (topic == null)
@@ -39,7 +39,23 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
         if (ownState(topic, target) == null)
             return refused(target, "It exists already. Stop the clients that create it, and delete it.");
         int present = topic.partitions().size();
-        return present >= target.getPartitionCount() ? Optional.empty() : grow(target, present);
+        return reconfigure(topic, target)
+                .or(() -> present >= target.getPartitionCount() ? Optional.empty() : grow(target, present));
+    }
+
+    private Optional<Refusal> reconfigure(TopicImage topic, RestoreTarget target) {
+        ConfigResource resource = ConfigResource.topic(topic.name());
+        Map<String, String> changed = untiered(target);
+        changed.entrySet().removeAll(batch.image().configs().of(resource).values().entrySet());
+        return changed.isEmpty() || !batch.image().mirrors().isBeingRestored(topic.id()) ? Optional.empty()
+                : new SettingsRestoration(batch, context).set(resource, changed, problem -> refused(target, problem));
+    }
+
+    /** A read-only copy has no remote storage. */
+    private static Map<String, String> untiered(RestoreTarget target) {
+        Map<String, String> configs = new TreeMap<>(target.getConfigsMap());
+        configs.remove(TIERED);
+        return configs;
     }
 
     private Optional<Refusal> createNew(RestoreTarget target) {
@@ -48,9 +64,7 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
         CreatableTopic topic = new CreatableTopic().setName(target.getName())
                 .setNumPartitions(Math.min(target.getPartitionCount(), BoundedBatch.MAX_NEW_PARTITIONS))
                 .setReplicationFactor((short) target.getReplicationFactor());
-        Map<String, String> configs = new TreeMap<>(target.getConfigsMap());
-        configs.remove(TIERED); // a read-only copy has no remote storage
-        configs.forEach(
+        untiered(target).forEach(
                 (key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(topic);

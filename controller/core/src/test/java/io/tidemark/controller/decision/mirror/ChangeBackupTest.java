@@ -85,6 +85,21 @@ class ChangeBackupTest {
     }
 
     @Test
+    void aRepetitionChangesTheConfigsOfATopicUntilItIsFinished() {
+        create();
+        target.putConfigs("retention.ms", "soon");
+        assertThat(create()).contains("Failed to restore the topic orders");
+        target.putConfigs("retention.ms", "-1");
+        assertThat(create()).isEmpty();
+
+        finish(Era.firstEpoch(2));
+        target.putConfigs("retention.ms", "5");
+        create();
+
+        assertThat(image.configs().of(ConfigResource.topic("orders")).value("retention.ms")).isEqualTo("-1");
+    }
+
+    @Test
     void aTopicThatIsTooLargeForOneBatchGrowsInItsEra() {
         target.setPartitionCount(BoundedBatch.MAX_NEW_PARTITIONS + 1);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import org.apache.kafka.clients.admin.NewPartitions;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.TidemarkCluster;
@@ -20,6 +21,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -29,6 +33,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -144,10 +149,11 @@ class BackupIT {
             target.startAll();
             InProcessCommand.run(target, "backup", "restore", "--dry-run");
             assertThat(restored.listTopics().names().get()).isEmpty();
+            InProcessCommand.run(target, "backup", "restore", "--topic", "emptied");
 
             assertThat(Command
                     .in(home, LAUNCHER.toString(), "backup", "restore", "-b", target.bootstrapServers())
-                    .output()).contains("Restored 5 topics");
+                    .output()).contains("Restored 4 topics");
 
             for (String each : List.of("orders", "tiered", Tellers.TOPIC))
                 assertThat(lines(target, each)).isNotEmpty().isEqualTo(lines(cluster, each));
@@ -220,7 +226,9 @@ class BackupIT {
         assertThatThrownBy(() -> write("copy", 1)).hasMessageContaining("read-only");
 
         Files.move(home.resolve("lost"), lost);
-        InProcessCommand.run(cluster, "backup", "restore", "--topic", "orders", "--as", "copy");
+        InProcessCommand.run(cluster, "backup", "restore", "--topic", "orders", "--as", "copy", "--config", "retention.ms=-1");
+        assertThat(backup(cluster, "restore", "--at", time, "--topic", "orders", "--as", "copy", "--config", "retention.ms=-1").exitCode()).isZero();
+        assertThat(backup(cluster, "restore", "--at", time, "--topic", "orders", "--as", "copy", "--config", "retention.ms=5").err()).contains("--config has no effect on copy");
         assertThat(lines(cluster, "copy")).isEqualTo(records);
         write("copy", 1);
         assertThat(backup(cluster, "restore", "--topic", "orders").err()).contains("orders exists");
@@ -241,6 +249,19 @@ class BackupIT {
     }
 
     @Test
+    @Order(4)
+    void aNewPointOfNearlyExpiredRecordsIsRefusedToo() throws Exception {
+        admin.createTopics(List.of(new NewTopic("aged", 1, (short) 3))).all().get();
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()),
+                new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("aged", 0, System.currentTimeMillis() - Duration.ofHours(999).toMillis(), "key", "value")).get();
+        }
+        create();
+
+        assertThat(backup(cluster, "restore", "--topic", "aged", "--as", "old").err()).contains("--allow-expiry");
+    }
+
+    @Test
     @Order(5)
     void aPointSucceedsWhileTopicsAreCreatedAndDeleted() throws Exception {
         var point = CompletableFuture.supplyAsync(() -> backup(cluster, "create"));
@@ -251,6 +272,29 @@ class BackupIT {
         }
         assertThat(point.get().exitCode()).as("%s", point.get()).isZero();
         InProcessCommand.run(cluster, "backup", "verify");
+    }
+
+    @Test
+    @Order(5)
+    void aPointSucceedsWhileTopicsAreUndeletedAndGrow() throws Exception {
+        admin.createTopics(List.of(new NewTopic("growing", Map.of(0, List.of(2))),
+                new NewTopic("returning", Map.of(0, List.of(2))))).all().get();
+        write("returning", 1);
+        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            var point = threads.submit(this::create);
+            var undeletes = threads.submit(() -> {
+                while (!point.isDone()) {
+                    admin.deleteTopics(List.of("returning")).all().get();
+                    undelete("returning");
+                }
+                return null;
+            });
+            for (int count = 2; !point.isDone(); count++)
+                admin.createPartitions(Map.of("growing", NewPartitions.increaseTo(count, List.of(List.of(2))))).all().get();
+            undeletes.get();
+            InProcessCommand.run(cluster, "backup", "verify", "--point", point.get().path("point").asText());
+        }
+        admin.deleteTopics(List.of("growing", "returning")).all().get();
     }
 
     @Test
@@ -285,6 +329,41 @@ class BackupIT {
         InProcessCommand.run(cluster, "backup", "restore", "--topic", "single");
         assertThat(lines(cluster, "single")).hasSize(3);
         assertThat(backup(cluster, "list").out()).contains(point.path("point").asText());
+    }
+
+    /** Without node 1 the topic is below its minimal ISR, which keeps the marker above the high watermark. */
+    @Test
+    @Order(8)
+    void aPointWaitsForTheMarkerOfATransactionThatADeletionHasInterrupted() throws Exception {
+        admin.createTopics(List.of(new NewTopic("debits", Map.of(0, List.of(2, 1)))
+                .configs(Map.of("min.insync.replicas", "1")))).all().get();
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers(),
+                "transactional.id", "interrupted"), new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("debits", "debit")).get();
+            producer.send(new ProducerRecord<>("single", "credit")).get();
+            InProcessCommand.run(cluster, "configs", "set", "--topic", "debits", "min.insync.replicas=2");
+            admin.deleteTopics(List.of("debits")).all().get();
+            create(); // both brokers now have the deletion
+            producer.commitTransaction();
+        }
+        TieredCluster.await("the transaction is complete", () -> admin.describeTransactions(List.of("interrupted"))
+                .description("interrupted").get().state() == TransactionState.COMPLETE_COMMIT);
+        undelete("debits");
+
+        var point = CompletableFuture.supplyAsync(() -> backup(cluster, "create"));
+        point.thenApply(_ -> true).completeOnTimeout(false, 1, TimeUnit.SECONDS).get();
+        InProcessCommand.run(cluster, "configs", "set", "--topic", "debits", "min.insync.replicas=1");
+        assertThat(point.get().exitCode()).as("%s", point.get()).isZero();
+
+        InProcessCommand.run(cluster, "backup", "restore", "--topic", "debits", "--as", "saved-debits");
+        assertThat(lines(cluster, "saved-debits")).hasSize(1);
+    }
+
+    /** The broker that the command asks may not have the deletion yet. */
+    private void undelete(String topic) throws InterruptedException {
+        InProcessCommand.await(cluster, ended -> ended.exitCode() == 0, "topics", "undelete", topic);
     }
 
     private TidemarkCluster nodes(String name, int count, String settings) throws IOException {

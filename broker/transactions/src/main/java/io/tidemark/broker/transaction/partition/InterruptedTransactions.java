@@ -4,7 +4,6 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.transactional.TransactionEnd;
-import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -41,8 +40,8 @@ public final class InterruptedTransactions {
     private final Map<TopicIdPartition, AppliedMarkers> applied = new ConcurrentHashMap<>();
     private final Set<TopicIdPartition> awaited = ConcurrentHashMap.newKeySet();
 
-    /** The offset after the last marker that this broker has appended, for some of the same partitions. */
-    private final Map<TopicIdPartition, OffsetAndEpoch> markerEnds = new ConcurrentHashMap<>();
+    /** Where each log of {@link #applied} ended once it had its markers. */
+    private final Map<TopicIdPartition, Long> markerEnds = new ConcurrentHashMap<>();
 
     InterruptedTransactions(MetadataCache images, ReplicaHost replicas, Clock clock) {
         this.images = images;
@@ -90,15 +89,10 @@ public final class InterruptedTransactions {
         });
     }
 
-    /**
-     * Appends the markers that a leader lacks, on its shard, and returns whether all are below its high watermark. Those
-     * of earlier leaders are, once it knows that offset.
-     */
+    /** Appends the markers that a leader lacks, on its shard, and returns whether all are below its high watermark. */
     public boolean areReplicated(ShardReplicas on, Partition leader) {
-        if (!end(on, leader.id().topicPartition()))
-            return false;
-        OffsetAndEpoch last = markerEnds.get(leader.id());
-        return last == null || last.leaderEpoch() != leader.log().latestEpoch() || last.offset() <= leader.log().highWatermark();
+        return withMarkers(leader.id().topicId()) == null || (end(on, leader.id().topicPartition())
+                && markerEnds.getOrDefault(leader.id(), 0L) <= leader.log().highWatermark());
     }
 
     /** Appends the markers that a partition lacks, on its shard; returns false if it cannot take them now. */
@@ -118,14 +112,13 @@ public final class InterruptedTransactions {
                 history);
         if (now.equals(applied.get(here.id())))
             return true;
-        for (TransactionEnd each : due(here.log(), history)) {
+        for (TransactionEnd each : due(here.log(), history))
             here.append(new ProduceRequest(each.marker(clock.wallMs()), each.origin(), 1,
                     MarkerAppends.TIMEOUT_MS,
                     ProduceRequest.ANY_EPOCH, _ -> {}));
-            markerEnds.put(here.id(), new OffsetAndEpoch(here.log().nextOffset(), now.leaderEpoch()));
-        }
         if (!due(here.log(), history).isEmpty())
             return false;
+        markerEnds.put(here.id(), here.log().nextOffset());
         applied.put(here.id(), now);
         return true;
     }

@@ -212,8 +212,9 @@ class ReplicaHostTest {
                         .setTopicId(UuidValues.of(FOUND)).setRestorePoint("h-1")).build());
         assertThat(hosted().getFirst().log().config().retention().ms()).isNegative();
 
-        apply(Events.mirrored(FOUND, "", true), Events.record().setPartitionChanged(PartitionChanged.newBuilder()
-                .setTopicId(UuidValues.of(FOUND)).setLeaderEpoch(9).setPartitionEpoch(9)).build());
+        apply(Events.mirrored(FOUND, "", true),
+                Events.record().setPartitionChanged(PartitionChanged.newBuilder()
+                        .setTopicId(UuidValues.of(FOUND)).setLeaderEpoch(9).setPartitionEpoch(9)).build());
         assertThat(hosted().getFirst().log().config().retention().ms()).isEqualTo(30_000);
     }
 

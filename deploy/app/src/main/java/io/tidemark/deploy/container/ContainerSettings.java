@@ -113,7 +113,7 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
         deriveListeners(settings);
         resolveLogDirs(settings);
         return settings.entrySet().stream()
-                .map(each -> escape(each.getKey()).replaceAll("[ =:]", "\\\\$0") + "="
+                .map(each -> escape(each.getKey()).replaceAll("[\\s=:#!]", "\\\\$0") + "="
                         + escape(each.getValue()) + "\n")
                 .collect(Collectors.joining());
     }

@@ -73,7 +73,7 @@ record NodeRecovery(Disk disk, NodeConfig config, Randomness randomness) {
             RecoveryReport own = folder == null ? soleReport() : keptReport();
             List<RecoveryReport> all = folder == null ? List.of(Objects.requireNonNull(own))
                     : reportsIn(folder);
-            RecoveryPlan plan = new RecoveryPlan(new RecoveryReports(all, without));
+            RecoveryPlan plan = RecoveryPlan.of(new RecoveryReports(all, without));
             if (own == null && RecoveryFiles.recoveryId(disk, directories()) == plan.id())
                 return RecoveryResult.of(plan, "This node is recovered already. Nothing was changed.");
             if (own == null || !all.contains(own))

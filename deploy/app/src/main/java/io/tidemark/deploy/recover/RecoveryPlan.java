@@ -3,6 +3,7 @@ package io.tidemark.deploy.recover;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.ContradictingRecord;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.ConfigChanged;
@@ -14,6 +15,7 @@ import io.tidemark.common.metadata.record.ProducerIdsAllocated;
 import io.tidemark.common.metadata.record.TopicKept;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.replication.directory.StoredLog;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +57,16 @@ final class RecoveryPlan {
 
     ClusterImage image() {
         return image;
+    }
+
+    /** Refuses reports from which no valid metadata follows, as when a disk has damaged a batch's leader epoch. */
+    static RecoveryPlan of(RecoveryReports reports) throws CommandException {
+        try {
+            return new RecoveryPlan(reports);
+        } catch (ContradictingRecord | InvalidPathException e) {
+            throw new CommandException("The reports result in invalid metadata (" + e.getMessage()
+                    + "): look for damage with 'tidemark log check', and repeat --prepare", e);
+        }
     }
 
     RecoveryReports reports() {

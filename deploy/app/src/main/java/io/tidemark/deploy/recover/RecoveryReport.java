@@ -1,6 +1,7 @@
 package io.tidemark.deploy.recover;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.common.metadata.record.VoterAdded;
@@ -10,6 +11,7 @@ import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.StoredLog;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,7 +70,11 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
         if (bytes.get() != VERSION)
             throw new CorruptStateFileException(file,
                     "its format is unknown; use one release of Tidemark on all nodes");
-        return decode(new FieldReader(bytes));
+        try {
+            return decode(new FieldReader(bytes));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException | BufferUnderflowException e) {
+            throw new CorruptStateFileException(file, "its content is invalid; repeat --prepare on its node");
+        }
     }
 
     private static int checksum(ByteBuffer bytes) {
@@ -108,7 +114,10 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
     }
 
     private static StoredLog decodeLog(FieldReader in) {
-        return new StoredLog(new TopicIdPartition(in.uuid(), in.int32(), in.compactString()), in.int32(),
+        TopicIdPartition id = new TopicIdPartition(in.uuid(), in.int32(), in.compactString());
+        if (id.partition() < 0)
+            throw new IllegalArgumentException("The partition's number is negative: " + id);
+        return new StoredLog(id, in.int32(),
                 in.int64(),
                 in.int32(), in.int64(), in.int8() != 0);
     }

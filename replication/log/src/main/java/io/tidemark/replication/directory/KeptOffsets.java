@@ -38,7 +38,7 @@ record KeptOffsets(long logStartOffset, long recoveryPoint, long highWatermark, 
             if (text == null)
                 return NONE;
             long[] fields = Arrays.stream(text.strip().split(" ", -1)).mapToLong(Long::parseLong).toArray();
-            return fields.length == FIELDS && fields[0] == 0
+            return fields.length == FIELDS && fields[0] == 0 && 0 <= fields[1] && fields[1] <= fields[5]
                     ? new KeptOffsets(fields[1], fields[2], fields[3], fields[4], fields[5]) : damaged;
         } catch (CorruptStateFileException | NumberFormatException e) {
             return damaged;

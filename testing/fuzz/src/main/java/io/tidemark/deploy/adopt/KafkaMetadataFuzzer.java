@@ -1,15 +1,10 @@
 package io.tidemark.deploy.adopt;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.ImageReader;
-import io.tidemark.common.metadata.image.ImageWriter;
 import io.tidemark.common.metadata.image.MalformedSnapshot;
-import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.sasl.TokenSecret;
 import io.tidemark.replication.checkpoint.AtomicFile;
@@ -17,6 +12,7 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
+import io.tidemark.testing.fuzz.ImageRoundTrip;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -90,10 +86,7 @@ public final class KafkaMetadataFuzzer implements FuzzTarget {
             return false;
         }
         AdoptionRules.warnings(image, config);
-        ImageReader reader = new ImageReader();
-        for (MetadataRecord record : snapshot(image))
-            reader.accept(record);
-        assertThat(snapshot(reader.finish())).isEqualTo(snapshot(image));
+        ImageRoundTrip.check(image);
         return true;
     }
 
@@ -111,9 +104,4 @@ public final class KafkaMetadataFuzzer implements FuzzTarget {
         return disk;
     }
 
-    private static List<MetadataRecord> snapshot(ClusterImage image) {
-        List<MetadataRecord> records = new ArrayList<>();
-        new ImageWriter(image).forEachRemaining(records::add);
-        return records;
-    }
 }

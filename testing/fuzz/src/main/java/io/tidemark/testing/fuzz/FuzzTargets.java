@@ -1,5 +1,6 @@
 package io.tidemark.testing.fuzz;
 
+import io.tidemark.broker.backup.restore.BackupFuzzer;
 import io.tidemark.broker.search.BatchFuzzer;
 import io.tidemark.broker.search.FilterFuzzer;
 import io.tidemark.common.config.ConfigFuzzer;
@@ -9,6 +10,8 @@ import io.tidemark.common.schema.parse.SchemaFuzzer;
 import io.tidemark.common.text.PatternFuzzer;
 import io.tidemark.common.wire.RequestFuzzer;
 import io.tidemark.deploy.adopt.KafkaMetadataFuzzer;
+import io.tidemark.deploy.container.VariablesFuzzer;
+import io.tidemark.deploy.recover.RecoveryFuzzer;
 import io.tidemark.replication.tier.RemoteObjectFuzzer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,17 +25,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The targets by their names, and the methods that {@code scripts/fuzz} and Jazzer call. */
 public final class FuzzTargets {
-    private static final SortedMap<String, Callable<FuzzTarget>> BY_NAME = new TreeMap<>(Map.of(
-            "batches", BatchFuzzer::new,
-            "config", ConfigFuzzer::new,
-            "filters", FilterFuzzer::new,
-            "kafka-metadata", KafkaMetadataFuzzer::new,
-            "patterns", PatternFuzzer::new,
-            "payloads", PayloadFuzzer::new,
-            "remote-objects", RemoteObjectFuzzer::new,
-            "requests", RequestFuzzer::new,
-            "sasl", SaslFuzzer::new,
-            "schemas", SchemaFuzzer::new));
+    private static final SortedMap<String, Callable<FuzzTarget>> BY_NAME = new TreeMap<>(Map.ofEntries(
+            Map.entry("backups", BackupFuzzer::new),
+            Map.entry("batches", BatchFuzzer::new),
+            Map.entry("config", ConfigFuzzer::new),
+            Map.entry("filters", FilterFuzzer::new),
+            Map.entry("kafka-metadata", KafkaMetadataFuzzer::new),
+            Map.entry("patterns", PatternFuzzer::new),
+            Map.entry("payloads", PayloadFuzzer::new),
+            Map.entry("recovery", RecoveryFuzzer::new),
+            Map.entry("remote-objects", RemoteObjectFuzzer::new),
+            Map.entry("requests", RequestFuzzer::new),
+            Map.entry("sasl", SaslFuzzer::new),
+            Map.entry("schemas", SchemaFuzzer::new),
+            Map.entry("variables", VariablesFuzzer::new)));
 
     private static @Nullable BoundedTarget running;
 

@@ -4,7 +4,6 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -86,7 +85,8 @@ public record LeaderAccess(BrokerContext broker, TopicIdPartition id, int leader
         if (known != null && known.leaderEpoch() == leaderEpoch)
             return false;
         return image.topics().topic(id.topicId()) == null || image.deletions().of(id.topicId()).stream()
-                .anyMatch(each -> id.partition() < each.getPartitions() && leaderEpoch <= each.getLeaderEpoch());
+                .anyMatch(each -> id.partition() < each.getPartitions()
+                        && leaderEpoch <= each.getLeaderEpoch());
     }
 
     /** Returns the epoch in which a replica leads, if its log may be used now. On its shard. */

@@ -78,7 +78,8 @@ final class BatchRun {
 
     LogExtent.Builder toExtent(LogExtent.Layout layout, BlockAddress block) {
         return LogExtent.newBuilder().setBaseOffset(baseOffset).setEndOffset(endOffset)
-                .setLastEpoch(lastEpoch).setFirstTimestampMs(firstTimestampMs).setMaxTimestampMs(maxTimestampMs)
+                .setLastEpoch(lastEpoch).setFirstTimestampMs(firstTimestampMs)
+                .setMaxTimestampMs(maxTimestampMs)
                 .setBytes(bytes).setLayout(layout).setBlock(block);
     }
 }

@@ -28,8 +28,9 @@ record CutScope(ClusterImage paused, ClusterImage image, String excludedTopics) 
 
     private boolean hasLasted(TopicImage topic) {
         PartitionImage first = paused.topics().partition(topic.id(), 0);
-        return first != null && !paused.mirrors().isBeingRestored(topic.id()) && !LeaderAccess.wasDeleted(image,
-                new TopicIdPartition(topic.id(), 0, topic.name()), first.leaderEpoch());
+        return first != null && !paused.mirrors().isBeingRestored(topic.id())
+                && !LeaderAccess.wasDeleted(image,
+                        new TopicIdPartition(topic.id(), 0, topic.name()), first.leaderEpoch());
     }
 
     int partitionCount(TopicImage topic) {

@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The coordinators of this broker, as a cut reads and pauses them. */
-public record CutSources(GroupCoordinators groups, ShareStateStore shares, CommitPauses commits, InterruptedTransactions interrupted) {
+public record CutSources(GroupCoordinators groups, ShareStateStore shares, CommitPauses commits,
+        InterruptedTransactions interrupted) {
     /** Waits for the results of all coordinators of a kind, and throws if one does not serve. */
     static <T> List<T> query(BackupJob job, Consumer<QueryCallback<T>> query) throws IOException {
         return job

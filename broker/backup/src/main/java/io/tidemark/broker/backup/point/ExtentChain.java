@@ -87,7 +87,8 @@ final class ExtentChain {
         LogExtent page = sealed.getLast().toBuilder().setLayout(LogExtent.Layout.PAGE)
                 .setBaseOffset(sealed.getFirst().getBaseOffset()).setBytes(bytesOf(sealed))
                 .setFirstTimestampMs(sealed.getFirst().getFirstTimestampMs())
-                .setMaxTimestampMs(sealed.stream().mapToLong(LogExtent::getMaxTimestampMs).max().orElseThrow())
+                .setMaxTimestampMs(
+                        sealed.stream().mapToLong(LogExtent::getMaxTimestampMs).max().orElseThrow())
                 .setBlock(writer.seal(BlockKind.EXTENTS, BlockWriter.encode(sealed))).build();
         sealed.clear();
         extents.add(page);

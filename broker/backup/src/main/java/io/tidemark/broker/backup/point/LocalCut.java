@@ -2,8 +2,6 @@ package io.tidemark.broker.backup.point;
 
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
-import io.tidemark.broker.backup.job.DeletedTopicFailure;
-import io.tidemark.broker.backup.job.LeaderAccess;
 import io.tidemark.broker.backup.job.LeaderReports;
 import io.tidemark.broker.backup.job.LedPartition;
 import io.tidemark.broker.backup.job.PointStep;
@@ -36,8 +34,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * This broker's part of one cut. It notes what it leads, in the order of its methods; whether that was all, and still
@@ -51,7 +47,6 @@ final class LocalCut {
 
     /** How long a cut waits for the logs of new and undeleted topics. */
     private static final int MAX_OPENING_MS = 30_000;
-    
 
     private final BackupContext context;
     private final CutSources sources;
@@ -75,7 +70,8 @@ final class LocalCut {
         offsets = OffsetSnapshot.take(job, sources.groups(), context);
         // A deleted topic may be back before the ends are noted.
         shareOffsets = offsets.readShareOffsets(job, sources.shares(),
-                Stream.concat(topics.stream(), prepared.deletions().keptById().keySet().stream()).collect(Collectors.toSet()));
+                Stream.concat(topics.stream(), prepared.deletions().keptById().keySet().stream())
+                        .collect(Collectors.toSet()));
         awaitDecidedCommits(job); // one that hangs must not make the others wait
     }
 
@@ -130,8 +126,9 @@ final class LocalCut {
         long deadlineMs = context.clock().monotonicMs() + MAX_OPENING_MS;
         for (Set<TopicIdPartition> left = openingLogs(image); !left.isEmpty(); left = openingLogs(image)) {
             if (context.clock().monotonicMs() > deadlineMs)
-                throw new TransientFailure("The new or undeleted partition " + left.iterator().next().topicPartition()
-                        + " is not ready: check 'tidemark cluster status'.");
+                throw new TransientFailure(
+                        "The new or undeleted partition " + left.iterator().next().topicPartition()
+                                + " is not ready: check 'tidemark cluster status'.");
             job.pause(LOG_POLL_MS);
             pin(job, copies, left::contains);
         }
@@ -172,11 +169,13 @@ final class LocalCut {
     }
 
     /** An undeleted log is not ready while it lacks markers that the other partitions of their transactions have. */
-    private void pin(BackupJob job, KnownCopies copies, Predicate<TopicIdPartition> isDue) throws IOException {
+    private void pin(BackupJob job, KnownCopies copies, Predicate<TopicIdPartition> isDue)
+            throws IOException {
         BooleanSupplier isHeld = heldUntil(isClosed, context.clock(), unpinAtMs);
         logs.addAll(job.<List<PinnedLog>>call(done -> context.broker().replicas().collect(shard -> shard
                 .partitions().stream()
-                .filter(each -> each.isLeader() && isDue.test(each.id()) && topics.contains(each.id().topicId())
+                .filter(each -> each.isLeader() && isDue.test(each.id())
+                        && topics.contains(each.id().topicId())
                         && sources.interrupted().areReplicated(shard, each))
                 .flatMap(
                         each -> PinnedLog.of(each, new LogPin(copies.tailOffset(each.id()), isHeld)).stream())
@@ -195,7 +194,7 @@ final class LocalCut {
     List<BlockAddress> writeOffsets(BlockWriter writer) throws IOException {
         List<BlockAddress> blocks = new ArrayList<>(offsets.write(writer, topics));
         blocks.addAll(writer.packAll(BlockKind.OFFSETS, shareOffsets.stream()
-.filter(each -> topics.contains(Uuid.fromString(each.getTopicId()))).iterator()));
+                .filter(each -> topics.contains(Uuid.fromString(each.getTopicId()))).iterator()));
         return blocks;
     }
 

@@ -70,7 +70,8 @@ record OffsetSnapshot(List<CommittedState<GroupsState>> coordinators, ClusterIma
         new OffsetPlaces(image).view(group, offsets).forEach((partition, committed) -> {
             // The id also identifies a topic that is undeleted after this snapshot.
             TopicImage named = image.topics().topic(partition.topic());
-            Uuid id = named != null && committed.topicId().equals(Uuid.ZERO_UUID) ? named.id() : committed.topicId();
+            Uuid id = named != null && committed.topicId().equals(Uuid.ZERO_UUID) ? named.id()
+                    : committed.topicId();
             if (saved.contains(id))
                 byTopic.computeIfAbsent(id, _ -> new ArrayList<>())
                         .add(SavedOffsets.Entry.newBuilder()

@@ -19,7 +19,6 @@ import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.broker.backup.store.SecretCipher;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
-import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.metadata.record.PointIdentity;
 import io.tidemark.common.mirror.BackupChange;
@@ -166,7 +165,7 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         Set<String> deleted = Set.copyOf(copied.getDeletedTopicIdsList());
         List<SavedTopic> topics = metadata.describe(
                 cut.topics().stream().filter(each -> !deleted.contains(each.id().toString())).toList(),
-cut::partitionCount);
+                cut::partitionCount);
         // A time before a deletion must not select a point that lacks the topic.
         if (topics.size() < cut.topics().size())
             point.setTimeMs(Math.max(point.getTimeMs(), context.clock().agreedMs()));

@@ -11,7 +11,6 @@ import io.tidemark.broker.backup.store.PointExpiry;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SecretCipher;
-
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
@@ -126,18 +125,21 @@ public final class PointSchedule {
             response.addWarnings(
                     "The point lacks the users, mirrors and secret configs: set backup.passphrase.");
         for (String each : undeleted)
-            response.addWarnings("The point lacks the topic " + each + ", which was undeleted meanwhile: make another one.");
+            response.addWarnings("The point lacks the topic " + each
+                    + ", which was undeleted meanwhile: make another one.");
         return response.build();
     }
 
     /** Returns the topics that exist again, but were deleted when the point needed them. */
     private List<String> undeletedOutside(RestorePoint point) throws IOException {
         ClusterImage image = context.image();
-        Map<String, String> namesById = TopicScope.saved(image, context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS)).stream()
+        Map<String, String> namesById = TopicScope
+                .saved(image, context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS)).stream()
                 .filter(each -> !image.deletions().of(each.id()).isEmpty())
                 .collect(Collectors.toMap(each -> each.id().toString(), TopicImage::name));
         if (!namesById.isEmpty())
-            context.reader(point.getHistory()).topicsOf(point).forEach(each -> namesById.remove(each.getId()));
+            context.reader(point.getHistory()).topicsOf(point)
+                    .forEach(each -> namesById.remove(each.getId()));
         return namesById.values().stream().sorted().limit(MAX_NAMED_TOPICS).toList();
     }
 

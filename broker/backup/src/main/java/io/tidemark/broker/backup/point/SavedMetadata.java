@@ -40,8 +40,10 @@ record SavedMetadata(NodeConfig node, ClusterImage image) {
         TopicConfig defaults = new TopicSettings(node, image).of("");
         Map<String, String> decisive = DECISIVE.stream()
                 .collect(Collectors.toMap(ConfigKey::name, key -> text(defaults, key)));
-        return topics.stream().map(each -> describeTopic(each).setPartitionCount(partitionCount.applyAsInt(each))
-.putAllDefaults(decisive).build()).toList();
+        return topics.stream()
+                .map(each -> describeTopic(each).setPartitionCount(partitionCount.applyAsInt(each))
+                        .putAllDefaults(decisive).build())
+                .toList();
     }
 
     private static <T> String text(TopicConfig config, ConfigKey<T> key) {

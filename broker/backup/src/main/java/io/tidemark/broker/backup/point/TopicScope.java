@@ -1,6 +1,5 @@
 package io.tidemark.broker.backup.point;
 
-import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.text.ClientPattern;

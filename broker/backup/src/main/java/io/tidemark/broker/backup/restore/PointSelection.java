@@ -66,7 +66,7 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
     private Optional<String> begunFrom(RestoreArguments arguments) {
         if (!arguments.hasTopic())
             return image.mirrors().byTopicId().values().stream().filter(each -> !each.getRestoredAlone())
-.map(MirroredTopicChanged::getRestorePoint)
+                    .map(MirroredTopicChanged::getRestorePoint)
                     .filter(each -> !each.isEmpty()).findFirst();
         return Optional
                 .ofNullable(image.topics().topic(RestorePlan.nameHere(arguments, arguments.getTopic())))

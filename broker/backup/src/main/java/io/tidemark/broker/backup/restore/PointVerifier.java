@@ -98,6 +98,8 @@ public final class PointVerifier {
     private void checkLog(SavedLog log) throws IOException {
         String partition = topicNames.getOrDefault(log.getTopicId(), log.getTopicId()) + "-"
                 + log.getPartition();
+        if (!SavedRange.isWhole(log))
+            defects.add("The restore point lacks records of " + partition + ".");
         for (LogExtent listed : log.getExtentsList()) {
             examine(() -> {
                 for (LogExtent each : blocks.expand(listed))

@@ -68,7 +68,9 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
         /** Returns a negative number if its records do not expire. */
         long retentionMs() {
             return config(TopicKeys.CLEANUP_POLICY).contains("delete")
-                    && TopicKeys.RETENTION_MS.parse(config(TopicKeys.RETENTION_MS)) instanceof Parsed.Good<Long> parsed ? parsed.value() : -1;
+                    && TopicKeys.RETENTION_MS
+                            .parse(config(TopicKeys.RETENTION_MS)) instanceof Parsed.Good<Long> parsed
+                                    ? parsed.value() : -1;
         }
 
         RestoredTopicSummary summary() {
@@ -96,7 +98,7 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
         for (SavedTopic each : saved) {
             List<SavedRange> partitions = Objects.requireNonNull(ranges.get(Uuid.fromString(each.getId())));
             RestoreTarget target = target(each, arguments, image)
-.setState(state(point, each, partitions).setRestoredAlone(arguments.hasTopic())).build();
+                    .setState(state(point, each, partitions).setRestoredAlone(arguments.hasTopic())).build();
             topics.add(new PlannedTopic(target, each.getDefaultsMap(),
                     partitions.stream().mapToLong(SavedRange::bytes).sum(), wasFinished(target, image)));
         }
@@ -157,8 +159,9 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
                 : "The topic " + existing.name() + " exists. " + remedy);
     }
 
-    private static RestoreTarget.Builder target(SavedTopic saved, RestoreArguments arguments, ClusterImage image)
- throws IOException {
+    private static RestoreTarget.Builder target(SavedTopic saved, RestoreArguments arguments,
+            ClusterImage image)
+            throws IOException {
         RestoreTarget.Builder target = RestoreTarget.newBuilder()
                 .setName(nameHere(arguments, saved.getName()))
                 .setPartitionCount(saved.getPartitionCount())
@@ -168,7 +171,8 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
         DROPPED_CONFIGS.forEach(target::removeConfigs);
         TopicImage begun = image.topics().topic(target.getName());
         if (begun != null)
-            target.setReplicationFactor(begun.partitions().get(0).replicas().size() - begun.partitions().get(0).addingReplicas().size())
+            target.setReplicationFactor(begun.partitions().get(0).replicas().size()
+                    - begun.partitions().get(0).addingReplicas().size())
                     .putAllConfigs(image.configs().of(ConfigResource.topic(begun.name())).values());
         if (begun == null || image.mirrors().isBeingRestored(begun.id()))
             target.putAllConfigs(arguments.getConfigsMap());
@@ -199,19 +203,24 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
     boolean hasRestoredSettings(ClusterImage image) {
         return topics.stream().filter(PlannedTopic::wasFinished)
                 .map(each -> Objects.requireNonNull(image.topics().topic(each.target().getName())))
-                .anyMatch(each -> !Objects.requireNonNull(image.mirrors().topic(each.id())).getRestoredAlone());
+                .anyMatch(
+                        each -> !Objects.requireNonNull(image.mirrors().topic(each.id())).getRestoredAlone());
     }
 
     /** Returns a sentence for each option that comes too late for the topics of an earlier run. */
     List<String> ignoredOptions(RestoreArguments arguments) {
         List<String> ignored = new ArrayList<>();
-        List<PlannedTopic> configured = topics.stream().filter(each -> !each.target().getConfigsMap().entrySet()
-                .containsAll(arguments.getConfigsMap().entrySet())).toList();
+        List<PlannedTopic> configured = topics.stream()
+                .filter(each -> !each.target().getConfigsMap().entrySet()
+                        .containsAll(arguments.getConfigsMap().entrySet()))
+                .toList();
         if (!configured.isEmpty())
-            ignored.add("--config has no effect on " + namesOf(configured) + ", which an earlier run has finished: "
+            ignored.add("--config has no effect on " + namesOf(configured)
+                    + ", which an earlier run has finished: "
                     + "use 'tidemark configs set'. To get expired records back, delete the topic and restore it again.");
         List<PlannedTopic> placed = topics.stream()
-                .filter(each -> each.target().getReplicationFactor() != arguments.getReplicationFactor()).toList();
+                .filter(each -> each.target().getReplicationFactor() != arguments.getReplicationFactor())
+                .toList();
         if (arguments.getReplicationFactor() > 0 && !placed.isEmpty())
             ignored.add("--replication-factor has no effect on " + namesOf(placed)
                     + ", which an earlier run has created: reassign the partitions.");

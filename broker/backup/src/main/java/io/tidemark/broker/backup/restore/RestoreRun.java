@@ -86,7 +86,8 @@ public final class RestoreRun {
         plan.topics().forEach(each -> response.addTopics(each.summary()));
         retention.warning().ifPresent(response::addWarnings);
         if (hasSettings && !arguments.hasTopic())
-            response.addWarnings("An earlier run has restored the settings. Secrets or configs that it left out are still missing.");
+            response.addWarnings(
+                    "An earlier run has restored the settings. Secrets or configs that it left out are still missing.");
         return response.build();
     }
 

@@ -1,6 +1,5 @@
 package io.tidemark.broker.backup.restore;
 
-
 import io.tidemark.broker.backup.restore.RestorePlan.PlannedTopic;
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.LogExtent;
@@ -66,7 +65,8 @@ final class RetentionForecast {
         pointMs = plan.point().getTimeMs();
         for (PlannedTopic each : plan.unfinished()) {
             if (each.bytes() > 0 && each.retentionMs() >= 0)
-                bySavedId.put(UuidValues.toUuid(each.target().getState().getRestoredTopicId()), new TopicForecast(each));
+                bySavedId.put(UuidValues.toUuid(each.target().getState().getRestoredTopicId()),
+                        new TopicForecast(each));
         }
         blocks.forEachLog(plan.point(), log -> {
             TopicForecast forecast = bySavedId.get(PartitionId.of(log).topicId());

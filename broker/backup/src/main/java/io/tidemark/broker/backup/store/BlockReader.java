@@ -81,8 +81,13 @@ public record BlockReader(ObjectStore store, String history) {
 
     /** Returns the extents that a page lists, or else the extent itself. */
     public List<LogExtent> expand(LogExtent extent) throws IOException {
-        return extent.getLayout() != LogExtent.Layout.PAGE ? List.of(extent)
-                : readAll(BlockKind.EXTENTS, List.of(extent.getBlock()), LogExtent.parser());
+        if (extent.getLayout() != LogExtent.Layout.PAGE)
+            return List.of(extent);
+        List<LogExtent> listed = readAll(BlockKind.EXTENTS, List.of(extent.getBlock()), LogExtent.parser());
+        if (!SavedRange.covers(listed, extent.getBaseOffset(), extent.getEndOffset()))
+            throw BlockKind.damaged(objectOf(extent.getBlock()),
+                    "it lists other offsets than the point expects");
+        return listed;
     }
 
     static <T> List<T> decode(ByteBuffer payload, Parser<T> parser, String object) throws IOException {
@@ -93,6 +98,8 @@ public record BlockReader(ObjectStore store, String history) {
         } catch (InvalidProtocolBufferException _) {
             throw BlockKind.damaged(object, "its content cannot be parsed");
         }
+        if (!messages.stream().allMatch(StoredValues::areValid))
+            throw BlockKind.damaged(object, "it has an invalid value");
         return messages;
     }
 }

@@ -45,13 +45,19 @@ public record SavedRange(long baseOffset, long startOffset, long endOffset, int 
         return byTopic;
     }
 
-    private static boolean isWhole(SavedLog log) {
-        long next = Math.min(of(log).baseOffset(), log.getStartOffset());
-        for (LogExtent each : log.getExtentsList()) {
+    public static boolean isWhole(SavedLog log) {
+        return covers(log.getExtentsList(), Math.min(of(log).baseOffset(), log.getStartOffset()),
+                log.getEndOffset());
+    }
+
+    /** Whether extents have each offset of a range once, in order. */
+    static boolean covers(List<LogExtent> extents, long baseOffset, long endOffset) {
+        long next = baseOffset;
+        for (LogExtent each : extents) {
             if (each.getBaseOffset() != next)
                 return false;
             next = each.getEndOffset();
         }
-        return next == log.getEndOffset();
+        return next == endOffset;
     }
 }

@@ -1,5 +1,8 @@
 package io.tidemark.broker.backup.point;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.tidemark.broker.backup.job.LeaderReports;
 import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.job.TransientFailure;
@@ -11,13 +14,13 @@ import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class CutScopeTest {
     private static final Uuid ID = new Uuid(1, 1);
-    private static final ClusterImage ORDERS = ClusterImage.EMPTY.replay(List.of(Events.registered(1, 1), Events.unfenced(1, 1),
-            Events.topic(ID, "orders"), Events.created(Events.partition(ID, 0, 1))), 4).after();
+    private static final ClusterImage ORDERS = ClusterImage.EMPTY
+            .replay(List.of(Events.registered(1, 1), Events.unfenced(1, 1),
+                    Events.topic(ID, "orders"), Events.created(Events.partition(ID, 0, 1))), 4)
+            .after();
     private static final StepResult FIRST_PARTITION = StepResult.newBuilder()
             .addPartitions(LeaderReports.of(new TopicIdPartition(ID, 0, "orders"), 0)).build();
 
@@ -28,7 +31,8 @@ class CutScopeTest {
 
         cut.requireNoted(FIRST_PARTITION);
         assertThat(cut.topics()).map(cut::partitionCount).containsExactly(1);
-        assertThatThrownBy(() -> new CutScope(grown, grown, "").requireNoted(FIRST_PARTITION)).hasMessageContaining("orders-1");
+        assertThatThrownBy(() -> new CutScope(grown, grown, "").requireNoted(FIRST_PARTITION))
+                .hasMessageContaining("orders-1");
     }
 
     @Test
@@ -43,10 +47,15 @@ class CutScopeTest {
 
     @Test
     void anElectionFailsTheCut() {
-        assertThatThrownBy(() -> new CutScope(ORDERS, elected(ORDERS), "").requireNoted(FIRST_PARTITION)).hasMessageContaining("orders-0 has changed");
+        assertThatThrownBy(() -> new CutScope(ORDERS, elected(ORDERS), "").requireNoted(FIRST_PARTITION))
+                .hasMessageContaining("orders-0 has changed");
     }
 
     private static ClusterImage elected(ClusterImage image) {
-        return image.replay(Events.record().setPartitionChanged(PartitionChanged.newBuilder().setTopicId(UuidValues.of(ID)).setLeaderEpoch(1).setPartitionEpoch(1)).build());
+        return image
+                .replay(Events
+                        .record().setPartitionChanged(PartitionChanged.newBuilder()
+                                .setTopicId(UuidValues.of(ID)).setLeaderEpoch(1).setPartitionEpoch(1))
+                        .build());
     }
 }

@@ -79,10 +79,14 @@ class PointSelectionTest {
 
     @Test
     void anotherHistoryNeverStandsInForTheClustersLostOne() throws IOException {
-        PointSelection selection = new PointSelection(backup.catalog, ClusterImage.EMPTY.replay(Events.record()
-                .setBackupChanged(BackupChanged.newBuilder().setNewest(PointIdentity.newBuilder().setHistory("ffffffffffff").setNumber(1))).build()));
+        PointSelection selection = new PointSelection(backup.catalog,
+                ClusterImage.EMPTY.replay(Events.record()
+                        .setBackupChanged(BackupChanged.newBuilder().setNewest(
+                                PointIdentity.newBuilder().setHistory("ffffffffffff").setNumber(1)))
+                        .build()));
 
-        assertThatThrownBy(() -> selection.toVerify(arguments.getSelector())).hasMessageContaining("lacks this cluster's history");
+        assertThatThrownBy(() -> selection.toVerify(arguments.getSelector()))
+                .hasMessageContaining("lacks this cluster's history");
         arguments.getSelectorBuilder().setHistory(ModelledBackup.HISTORY);
         assertThat(selection.toVerify(arguments.getSelector()).getNumber()).isEqualTo(5);
     }
@@ -91,10 +95,14 @@ class PointSelectionTest {
     void theRestoreOfASingleTopicDoesNotChooseThePointForTheCluster() throws IOException {
         Uuid id = new Uuid(1, 1);
         ClusterImage image = ClusterImage.EMPTY.replay(Events.topic(id, "orders"))
-                .replay(Events.record().setMirroredTopicChanged(MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(id))
-                        .setRestorePoint(ModelledBackup.HISTORY + "-3").setRestoredAlone(true)).build());
+                .replay(Events.record()
+                        .setMirroredTopicChanged(MirroredTopicChanged.newBuilder()
+                                .setTopicId(UuidValues.of(id))
+                                .setRestorePoint(ModelledBackup.HISTORY + "-3").setRestoredAlone(true))
+                        .build());
 
-        assertThat(new PointSelection(backup.catalog, image).toRestore(arguments.build()).getNumber()).isEqualTo(5);
+        assertThat(new PointSelection(backup.catalog, image).toRestore(arguments.build()).getNumber())
+                .isEqualTo(5);
     }
 
     @Test

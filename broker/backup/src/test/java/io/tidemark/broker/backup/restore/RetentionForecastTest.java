@@ -1,5 +1,8 @@
 package io.tidemark.broker.backup.restore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.tidemark.broker.backup.point.ModelledBackup;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -7,8 +10,6 @@ import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Each record has the timestamp 1, and the point the time 1,000. */
 class RetentionForecastTest {
@@ -21,8 +22,10 @@ class RetentionForecastTest {
 
     @Test
     void recordsInTheLastTenthOfTheirRetentionTimeStopARestoreOfANewPoint() throws IOException {
-        assertThatThrownBy(forecast("delete", 1_100)::requireMostRetained).hasMessageContaining("orders are so old");
-        assertThat(forecast("delete", 1_100).warning().orElseThrow()).contains("orders from 1970-01-01T00:00:01.101Z on");
+        assertThatThrownBy(forecast("delete", 1_100)::requireMostRetained)
+                .hasMessageContaining("orders are so old");
+        assertThat(forecast("delete", 1_100).warning().orElseThrow())
+                .contains("orders from 1970-01-01T00:00:01.101Z on");
         assertThat(forecast("delete", 900).warning().orElseThrow()).contains("orders at once");
     }
 
@@ -38,6 +41,7 @@ class RetentionForecastTest {
     private RetentionForecast forecast(String policy, long retentionMs) throws IOException {
         RestoreArguments arguments = RestoreArguments.newBuilder().putConfigs("cleanup.policy", policy)
                 .putConfigs("retention.ms", Long.toString(retentionMs)).build();
-        return new RetentionForecast(RestorePlan.of(backup.blocks, point, arguments, ClusterImage.EMPTY), backup.blocks, point.getTimeMs());
+        return new RetentionForecast(RestorePlan.of(backup.blocks, point, arguments, ClusterImage.EMPTY),
+                backup.blocks, point.getTimeMs());
     }
 }

@@ -84,7 +84,7 @@ record SettingsRestoration(MirrorBatch batch, DecisionContext context) {
         ConfigImage own = batch.image().configs().of(resource);
         Map<String, String> missing = configs.getEntriesList().stream()
                 .filter(each -> own.value(each.getKey()) == null)
-                .collect(Collectors.toMap(ConfigEntry::getKey, ConfigEntry::getValue));
+                .collect(Collectors.toMap(ConfigEntry::getKey, ConfigEntry::getValue, (_, later) -> later));
         return missing.isEmpty() ? Optional.empty() : set(resource, missing);
     }
 

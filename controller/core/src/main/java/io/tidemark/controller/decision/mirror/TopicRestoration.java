@@ -48,7 +48,8 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
         Map<String, String> changed = untiered(target);
         changed.entrySet().removeAll(batch.image().configs().of(resource).values().entrySet());
         return changed.isEmpty() || !batch.image().mirrors().isBeingRestored(topic.id()) ? Optional.empty()
-                : new SettingsRestoration(batch, context).set(resource, changed, problem -> refused(target, problem));
+                : new SettingsRestoration(batch, context).set(resource, changed,
+                        problem -> refused(target, problem));
     }
 
     /** A read-only copy has no remote storage. */

@@ -142,6 +142,14 @@ class ChangeBackupTest {
         assertThat(restore(Events.featureLevel("metadata.version", 1).toBuilder())).contains("lacks");
     }
 
+    @Test
+    void aRepeatedKeyInAPointDoesNotHaltTheController() {
+        ConfigEntry.Builder entry = ConfigEntry.newBuilder().setKey("log.retention.ms").setValue("7");
+
+        assertThat(restore(Events.record().setConfigChanged(ConfigChanged.newBuilder()
+                .setType(ConfigResourceType.CLUSTER_DEFAULT).addEntries(entry).addEntries(entry)))).isEmpty();
+    }
+
     private String restoreRetention(String value) {
         return restore(Events.record()
                 .setConfigChanged(ConfigChanged.newBuilder().setType(ConfigResourceType.CLUSTER_DEFAULT)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import org.apache.kafka.clients.admin.NewPartitions;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.TidemarkCluster;
@@ -28,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -226,9 +226,12 @@ class BackupIT {
         assertThatThrownBy(() -> write("copy", 1)).hasMessageContaining("read-only");
 
         Files.move(home.resolve("lost"), lost);
-        InProcessCommand.run(cluster, "backup", "restore", "--topic", "orders", "--as", "copy", "--config", "retention.ms=-1");
-        assertThat(backup(cluster, "restore", "--at", time, "--topic", "orders", "--as", "copy", "--config", "retention.ms=-1").exitCode()).isZero();
-        assertThat(backup(cluster, "restore", "--at", time, "--topic", "orders", "--as", "copy", "--config", "retention.ms=5").err()).contains("--config has no effect on copy");
+        InProcessCommand.run(cluster, "backup", "restore", "--topic", "orders", "--as", "copy", "--config",
+                "retention.ms=-1");
+        assertThat(backup(cluster, "restore", "--at", time, "--topic", "orders", "--as", "copy", "--config",
+                "retention.ms=-1").exitCode()).isZero();
+        assertThat(backup(cluster, "restore", "--at", time, "--topic", "orders", "--as", "copy", "--config",
+                "retention.ms=5").err()).contains("--config has no effect on copy");
         assertThat(lines(cluster, "copy")).isEqualTo(records);
         write("copy", 1);
         assertThat(backup(cluster, "restore", "--topic", "orders").err()).contains("orders exists");
@@ -252,13 +255,16 @@ class BackupIT {
     @Order(4)
     void aNewPointOfNearlyExpiredRecordsIsRefusedToo() throws Exception {
         admin.createTopics(List.of(new NewTopic("aged", 1, (short) 3))).all().get();
-        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()),
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()),
                 new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>("aged", 0, System.currentTimeMillis() - Duration.ofHours(999).toMillis(), "key", "value")).get();
+            producer.send(new ProducerRecord<>("aged", 0,
+                    System.currentTimeMillis() - Duration.ofHours(999).toMillis(), "key", "value")).get();
         }
         create();
 
-        assertThat(backup(cluster, "restore", "--topic", "aged", "--as", "old").err()).contains("--allow-expiry");
+        assertThat(backup(cluster, "restore", "--topic", "aged", "--as", "old").err())
+                .contains("--allow-expiry");
     }
 
     @Test
@@ -290,7 +296,8 @@ class BackupIT {
                 return null;
             });
             for (int count = 2; !point.isDone(); count++)
-                admin.createPartitions(Map.of("growing", NewPartitions.increaseTo(count, List.of(List.of(2))))).all().get();
+                admin.createPartitions(
+                        Map.of("growing", NewPartitions.increaseTo(count, List.of(List.of(2))))).all().get();
             undeletes.get();
             InProcessCommand.run(cluster, "backup", "verify", "--point", point.get().path("point").asText());
         }
@@ -337,8 +344,10 @@ class BackupIT {
     void aPointWaitsForTheMarkerOfATransactionThatADeletionHasInterrupted() throws Exception {
         admin.createTopics(List.of(new NewTopic("debits", Map.of(0, List.of(2, 1)))
                 .configs(Map.of("min.insync.replicas", "1")))).all().get();
-        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers(),
-                "transactional.id", "interrupted"), new StringSerializer(), new StringSerializer())) {
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers(),
+                        "transactional.id", "interrupted"),
+                new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("debits", "debit")).get();
@@ -348,8 +357,9 @@ class BackupIT {
             create(); // both brokers now have the deletion
             producer.commitTransaction();
         }
-        TieredCluster.await("the transaction is complete", () -> admin.describeTransactions(List.of("interrupted"))
-                .description("interrupted").get().state() == TransactionState.COMPLETE_COMMIT);
+        TieredCluster.await("the transaction is complete",
+                () -> admin.describeTransactions(List.of("interrupted"))
+                        .description("interrupted").get().state() == TransactionState.COMPLETE_COMMIT);
         undelete("debits");
 
         var point = CompletableFuture.supplyAsync(() -> backup(cluster, "create"));

@@ -291,7 +291,7 @@ class BackupIT {
             var undeletes = threads.submit(() -> {
                 while (!point.isDone()) {
                     admin.deleteTopics(List.of("returning")).all().get();
-                    undelete("returning");
+                    eventually("topics", "undelete", "returning");
                 }
                 return null;
             });
@@ -352,7 +352,7 @@ class BackupIT {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("debits", "debit")).get();
             producer.send(new ProducerRecord<>("single", "credit")).get();
-            InProcessCommand.run(cluster, "configs", "set", "--topic", "debits", "min.insync.replicas=2");
+            eventually("configs", "set", "--topic", "debits", "min.insync.replicas=2");
             admin.deleteTopics(List.of("debits")).all().get();
             create(); // both brokers now have the deletion
             producer.commitTransaction();
@@ -360,20 +360,20 @@ class BackupIT {
         TieredCluster.await("the transaction is complete",
                 () -> admin.describeTransactions(List.of("interrupted"))
                         .description("interrupted").get().state() == TransactionState.COMPLETE_COMMIT);
-        undelete("debits");
+        eventually("topics", "undelete", "debits");
 
         var point = CompletableFuture.supplyAsync(() -> backup(cluster, "create"));
         point.thenApply(_ -> true).completeOnTimeout(false, 1, TimeUnit.SECONDS).get();
-        InProcessCommand.run(cluster, "configs", "set", "--topic", "debits", "min.insync.replicas=1");
+        eventually("configs", "set", "--topic", "debits", "min.insync.replicas=1");
         assertThat(point.get().exitCode()).as("%s", point.get()).isZero();
 
         InProcessCommand.run(cluster, "backup", "restore", "--topic", "debits", "--as", "saved-debits");
         assertThat(lines(cluster, "saved-debits")).hasSize(1);
     }
 
-    /** The broker that the command asks may not have the deletion yet. */
-    private void undelete(String topic) throws InterruptedException {
-        InProcessCommand.await(cluster, ended -> ended.exitCode() == 0, "topics", "undelete", topic);
+    /** Repeats a command until it succeeds, since the broker that it asks may lack the last change. */
+    private void eventually(String... words) throws InterruptedException {
+        InProcessCommand.await(cluster, ended -> ended.exitCode() == 0, words);
     }
 
     private TidemarkCluster nodes(String name, int count, String settings) throws IOException {

@@ -1,6 +1,5 @@
 package io.tidemark.broker.backup.point;
 
-import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.text.ClientPattern;
@@ -23,14 +22,6 @@ final class TopicScope {
 
     static Set<Uuid> savedIds(ClusterImage image, String excludedTopics) {
         return saved(image, excludedTopics).stream().map(TopicImage::id).collect(Collectors.toSet());
-    }
-
-    /** Leaves out the topics that an earlier image lacks, except that of the schemas, which any record may need. */
-    static List<TopicImage> savedSince(ClusterImage earlier, ClusterImage image, String excludedTopics) {
-        return saved(image, excludedTopics).stream()
-                .filter(each -> earlier.topics().topic(each.id()) != null
-                        || each.name().equals(RegistryTopic.NAME))
-                .toList();
     }
 
     /** Returns the saved topics and the coordinators': the leaders of all their partitions take part in a cut. */

@@ -40,6 +40,9 @@ public final class InterruptedTransactions {
     private final Map<TopicIdPartition, AppliedMarkers> applied = new ConcurrentHashMap<>();
     private final Set<TopicIdPartition> awaited = ConcurrentHashMap.newKeySet();
 
+    /** Where each log of {@link #applied} ended once it had its markers. */
+    private final Map<TopicIdPartition, Long> markerEnds = new ConcurrentHashMap<>();
+
     InterruptedTransactions(MetadataCache images, ReplicaHost replicas, Clock clock) {
         this.images = images;
         this.replicas = replicas;
@@ -52,6 +55,7 @@ public final class InterruptedTransactions {
         if (withHistory.isEmpty() && applied.isEmpty())
             return;
         applied.keySet().removeIf(each -> !isLedHere(each));
+        markerEnds.keySet().removeIf(each -> !isLedHere(each));
         for (Uuid id : delta.deletionsChanged() ? withHistory : delta.topics().keySet()) {
             TopicImage topic = delta.after().topics().topic(id);
             if (topic == null || withMarkers(id) == null)
@@ -85,6 +89,12 @@ public final class InterruptedTransactions {
         });
     }
 
+    /** Appends the markers that a leader lacks, on its shard, and returns whether all are below its high watermark. */
+    public boolean areReplicated(ShardReplicas on, Partition leader) {
+        return withMarkers(leader.id().topicId()) == null || (end(on, leader.id().topicPartition())
+                && markerEnds.getOrDefault(leader.id(), 0L) <= leader.log().highWatermark());
+    }
+
     /** Appends the markers that a partition lacks, on its shard; returns false if it cannot take them now. */
     boolean end(ShardReplicas on, TopicPartition name) {
         ClusterImage image = images.get();
@@ -108,6 +118,7 @@ public final class InterruptedTransactions {
                     ProduceRequest.ANY_EPOCH, _ -> {}));
         if (!due(here.log(), history).isEmpty())
             return false;
+        markerEnds.put(here.id(), here.log().nextOffset());
         applied.put(here.id(), now);
         return true;
     }

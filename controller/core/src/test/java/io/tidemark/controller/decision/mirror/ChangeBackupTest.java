@@ -85,6 +85,21 @@ class ChangeBackupTest {
     }
 
     @Test
+    void aRepetitionChangesTheConfigsOfATopicUntilItIsFinished() {
+        create();
+        target.putConfigs("retention.ms", "soon");
+        assertThat(create()).contains("Failed to restore the topic orders");
+        target.putConfigs("retention.ms", "-1");
+        assertThat(create()).isEmpty();
+
+        finish(Era.firstEpoch(2));
+        target.putConfigs("retention.ms", "5");
+        create();
+
+        assertThat(image.configs().of(ConfigResource.topic("orders")).value("retention.ms")).isEqualTo("-1");
+    }
+
+    @Test
     void aTopicThatIsTooLargeForOneBatchGrowsInItsEra() {
         target.setPartitionCount(BoundedBatch.MAX_NEW_PARTITIONS + 1);
 
@@ -125,6 +140,14 @@ class ChangeBackupTest {
         assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).value("log.retention.ms"))
                 .isEqualTo("7");
         assertThat(restore(Events.featureLevel("metadata.version", 1).toBuilder())).contains("lacks");
+    }
+
+    @Test
+    void aRepeatedKeyInAPointDoesNotHaltTheController() {
+        ConfigEntry.Builder entry = ConfigEntry.newBuilder().setKey("log.retention.ms").setValue("7");
+
+        assertThat(restore(Events.record().setConfigChanged(ConfigChanged.newBuilder()
+                .setType(ConfigResourceType.CLUSTER_DEFAULT).addEntries(entry).addEntries(entry)))).isEmpty();
     }
 
     private String restoreRetention(String value) {

@@ -452,7 +452,7 @@ public final class ShardReplicas {
      */
     private void abandon(Partition partition) {
         periodic.remove(partition.id());
-        partition.remove(() -> shard.execute(() -> deleted(partition.id().topicPartition())));
+        partition.removeKeepingLog(() -> shard.execute(() -> deleted(partition.id().topicPartition())));
     }
 
     /** Runs on an I/O thread. After a failure the log's directory is offline, and the next log uses another one. */

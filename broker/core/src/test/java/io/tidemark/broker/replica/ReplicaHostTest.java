@@ -14,9 +14,12 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.sim.FailingFaultHandler;
@@ -149,6 +152,21 @@ class ReplicaHostTest {
         assertThat(logs()).containsExactlyInAnyOrder("orders-0", "old-0");
         assertThat(disk.names(DATA.resolve("old-0"))).contains("mark");
         assertThat(hosted()).map(each -> each.id().topicId()).containsExactlyInAnyOrder(FOUND, other);
+    }
+
+    /** A recovery would cut the damaged batch off; a clean log leaves it to its readers, which have it repaired. */
+    @Test
+    void anUndeleteDoesNotReadTheRecordsOfALargeLog() throws IOException {
+        keepDeletedTopics();
+        register();
+        PartitionLog log = hosted().getFirst().log();
+        for (int i = 0; i < 4; i++)
+            log.append(Batches.of(1, new byte[300_000]), 0, AppendOrigin.CLIENT);
+        log.write();
+        apply(Events.topicKept(FOUND, 1));
+        disk.flipBit(DATA.resolve(logs().getFirst()).resolve("00000000000000000000.log"), 8 * 1_100_000);
+        apply(Events.topicUndeleted(FOUND, "orders", 2));
+        assertThat(hosted()).map(each -> each.log().recoveryPoint()).containsExactly(4L);
     }
 
     @Test

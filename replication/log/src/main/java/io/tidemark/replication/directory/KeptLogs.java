@@ -4,6 +4,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.log.LogRetirement;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -146,18 +147,20 @@ public final class KeptLogs {
         disk.syncDirectory(directory.path());
     }
 
-    /** Syncs the records, which no shutdown does any more, and stores the offsets. */
+    /** Syncs the log, which no shutdown does any more. The offsets are stored last, as the evidence of that. */
     private void seal(PartitionLog log, boolean lacksRecords) throws IOException {
+        LogRetirement retirement = new LogRetirement(log);
         if (!log.isOffline())
-            log.retire();
-        if (log.recoveryPoint() < log.logEndOffset()) {
+            retirement.retire();
+        boolean isClean = retirement.sync();
+        if (!isClean && log.recoveryPoint() < log.logEndOffset()) {
             for (Path segment : segments(log.directory())) {
                 try (DiskFile file = disk.open(segment, Disk.Mode.READ)) {
                     file.force();
                 }
             }
         }
-        KeptOffsets offsets = KeptOffsets.read(disk, log.directory()).with(log, lacksRecords);
+        KeptOffsets offsets = KeptOffsets.read(disk, log.directory()).with(log, lacksRecords, isClean);
         if (!offsets.equals(KeptOffsets.NONE))
             offsets.write(disk, log.directory());
     }

@@ -223,6 +223,8 @@ final class LogDirectoryLoader {
                     new SegmentFiles(path, environment, directory.failureListener()),
                     setup.configs().apply(partition), offsets.checkpointed(), new StopRequest());
             recovery.afterProcessCrash(); // All records were synced, so damage among them is no torn write.
+            if (offsets.hasExactStart())
+                recovery.withExactStart();
             PartitionLog log = recovery.open();
             if (log.logEndOffset() < offsets.endOffset())
                 directory.lost().addShortened(partition, offsets.endOffset());

@@ -34,12 +34,15 @@ public final class LogFlush {
     private final List<Path> closedFiles;
     private final Covered changes;
     private final @Nullable String abortedCounts;
-    private final SharedFile active;
+    private final @Nullable SharedFile active;
     private final long upTo;
     private final long decidedUpTo;
 
-    /** @param abortedCounts the text of the file with the sizes of the transaction indexes; null if it stays */
-    LogFlush(SegmentFiles files, List<Path> closedFiles, SharedFile active, Covered changes,
+    /**
+     * @param active the active segment; null if it is among the closed files
+     * @param abortedCounts the text of the file with the sizes of the transaction indexes; null if it stays
+     */
+    LogFlush(SegmentFiles files, List<Path> closedFiles, @Nullable SharedFile active, Covered changes,
             @Nullable String abortedCounts, long upTo, ProducerStates producers) {
         this.disk = files.environment().disk();
         this.directory = files.directory();
@@ -76,7 +79,8 @@ public final class LogFlush {
             for (Path file : closedFiles) forceIfThere(file);
             writeSnapshots();
             for (var each : replacements().entrySet()) each.getKey().write(each.getValue());
-            active.file().force();
+            if (active != null)
+                active.file().force();
             if (changes.hasDirectoryChanged())
                 disk.syncDirectory(directory);
         } finally {
@@ -85,7 +89,8 @@ public final class LogFlush {
     }
 
     void release() {
-        active.release();
+        if (active != null)
+            active.release();
     }
 
     /** Encodes one snapshot at a time, and one for each offset: a log may be rolled and closed at the same one. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a log is flushed, prepares the flush and applies its result. One flush may exist at a time. Owned by the
@@ -29,6 +30,7 @@ public final class LogFlushing {
     private final LogProducers producers;
     private final LogAppender appender;
     private final Supplier<LogConfig> config;
+    private @Nullable LogFlush last;
 
     LogFlushing(SegmentFiles files, SegmentList segments, OffsetBounds offsets, LogAvailability availability,
             UnsyncedChanges unsynced, AbortedTransactions aborted, LogProducers producers,
@@ -89,26 +91,46 @@ public final class LogFlushing {
         });
     }
 
+    /** Prepares the flush of a log whose files are closed for good. It holds no file, and so need not run. */
+    void prepareLast() {
+        producers.takeSnapshot(offsets.logEndOffset());
+        unsynced.directoryChanged();
+        List<Path> all = unflushedFiles(segments.count());
+        last = new LogFlush(files, all, null, unsynced.beginFlush(), aborted.unwrittenCounts(),
+                offsets.logEndOffset(), producers.states());
+    }
+
+    /** The result of {@link #prepareLast}, or null. */
+    @Nullable
+    LogFlush last() {
+        return last;
+    }
+
     /**
-     * Includes a segment that was closed exactly at the recovery point: its records are on disk, but its indexes were
-     * completed later, when it was closed.
+     * Returns the files to sync of so many first segments. Includes a segment that was closed exactly at the recovery
+     * point: its records are on disk, but its indexes were completed later, when it was closed.
      */
-    private LogFlush flushOfAll() throws IOException {
-        List<Path> closed = new ArrayList<>();
-        for (int i = segments.count() - 2; i >= 0; i--) {
-            if (segments.get(i + 1).baseOffset() < offsets.recoveryPoint())
+    private List<Path> unflushedFiles(int count) {
+        List<Path> found = new ArrayList<>();
+        for (int i = count - 1; i >= 0; i--) {
+            if (i + 1 < segments.count() && segments.get(i + 1).baseOffset() < offsets.recoveryPoint())
                 break;
             long base = segments.get(i).baseOffset();
-            closed.add(files.path(base, SegmentFiles.LOG));
-            closed.add(files.path(base, SegmentFiles.OFFSET_INDEX));
-            closed.add(files.path(base, SegmentFiles.TIME_INDEX));
-            closed.add(files.path(base, TransactionIndex.SUFFIX));
+            found.add(files.path(base, SegmentFiles.LOG));
+            found.add(files.path(base, SegmentFiles.OFFSET_INDEX));
+            found.add(files.path(base, SegmentFiles.TIME_INDEX));
+            found.add(files.path(base, TransactionIndex.SUFFIX));
         }
+        return found.reversed();
+    }
+
+    private LogFlush flushOfAll() throws IOException {
+        List<Path> closed = unflushedFiles(segments.count() - 1);
         SharedFile active = segments.active().openLog(true).retain();
         UnsyncedChanges.Covered changes = unsynced.beginFlush();
         // Recovery counts the active segment's aborted transactions again, so only a roll or a shutdown writes them.
         String counts = closed.isEmpty() && changes.snapshots().isEmpty() ? null : aborted.unwrittenCounts();
-        return new LogFlush(files, closed.reversed(), active, changes, counts, offsets.logEndOffset(),
+        return new LogFlush(files, closed, active, changes, counts, offsets.logEndOffset(),
                 producers.states());
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogRetirement;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
@@ -116,6 +117,86 @@ class KeptLogsTest {
         rename(store);
 
         assertThat(store.lostLogs()).containsExactly(RENAMED);
+    }
+
+    /** Returns a store with two unflushed segments: producer 7 has aborted offset 0, and producer 8 is open from 3 on. */
+    private LogStore large() throws LogDirectoryRefusedException {
+        LogStore store = open();
+        PartitionLog log = store.create(ORDERS, ID);
+        log.reconfigure(LogConfig.DEFAULT.with(new LogConfig.Rolling(1 << 20, Long.MAX_VALUE, 0, 1 << 20, 100)));
+        byte[] half = new byte[LogRetirement.MIN_RECOVERY_BYTES / 2];
+        log.append(Batches.transactional(7, (short) 0, 0, 1, half), 0, AppendOrigin.CLIENT);
+        log.append(Batches.of(2, half), 0, AppendOrigin.CLIENT);
+        log.append(Batches.marker(7, (short) 0, 3, false), 5, AppendOrigin.MARKER);
+        log.append(Batches.transactional(8, (short) 0, 0, 4, new byte[1]), 5, AppendOrigin.CLIENT);
+        log.write();
+        log.advanceHighWatermark(4);
+        store.checkpoint();
+        new LogRetirement(log).retire();
+        return store;
+    }
+
+    private PartitionLog renamedAfterRestart() throws LogDirectoryRefusedException {
+        disk.restart();
+        LogStore store = open();
+        rename(store);
+        return Objects.requireNonNull(store.log(RENAMED));
+    }
+
+    @Test
+    void aLargeLogIsCompleteOnceItIsMarkedCleanWheneverThePowerFails() throws Exception {
+        int marked = 0;
+        for (int operation = 1;; operation++) {
+            disk = new SimulatedDisk(operation);
+            LogStore store = large();
+            disk.faults().crashInNext(operation, CrashKind.POWER);
+            if (catchThrowable(() -> rename(store)) == null && !disk.isCrashed())
+                break;
+            disk.restart();
+            if (!KeptOffsets.read(disk, DATA.resolve(logs().getFirst())).isClean())
+                continue;
+            marked++;
+            disk.processCrash();
+            PartitionLog log = renamedAfterRestart();
+            assertThat(List.of(log.logEndOffset(), log.recoveryPoint(), log.lastStableOffset()))
+                    .containsExactly(4L, 4L, 3L);
+            assertThat(log.abortedTransactions(0, 4)).hasSize(1);
+            assertThat(List.of(log.epochAt(1), log.epochAt(2))).containsExactly(0, 5);
+        }
+        assertThat(marked).isGreaterThan(20);
+    }
+
+    @Test
+    void theMarkEndsWithTheUndeleteSoThatLaterRecordsAreRecovered() throws Exception {
+        LogStore store = large();
+        rename(store);
+        PartitionLog log = Objects.requireNonNull(store.log(RENAMED));
+        log.append(Batches.marker(8, (short) 0, 5, false), 6, AppendOrigin.MARKER);
+        log.write();
+        log.retire();
+        keep(store);
+        assertThat(KeptOffsets.read(disk, DATA.resolve(logs().getFirst())).isClean()).isFalse();
+        disk.powerFailure(new SeededRandomness(1));
+        assertThat(renamedAfterRestart().abortedTransactions(0, 5)).hasSize(2);
+    }
+
+    @Test
+    void aCleanLogThatWasCutWhileItWasKeptIsReported() throws Exception {
+        LogStore store = large();
+        keep(store);
+        disk.truncateExternally(DATA.resolve(logs().getFirst()).resolve("00000000000000000001.log"), 100);
+        rename(store);
+        assertThat(store.lostLogs()).containsExactly(RENAMED);
+    }
+
+    /** With a later start, the followers of this replica would delete their copies. */
+    @Test
+    void aFirstSegmentThatVanishesWhileItIsKeptDoesNotCountAsRetention() throws Exception {
+        LogStore store = large();
+        keep(store);
+        disk.delete(DATA.resolve(logs().getFirst()).resolve("00000000000000000000.log"));
+        rename(store);
+        assertThat(Objects.requireNonNull(store.log(RENAMED)).logStartOffset()).isZero();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.replication.flow.IncomingWrite;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogRetirement;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -27,6 +28,7 @@ import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.PendingFetch;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.space.Room;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.throttle.ReplicaThrottle;
 import io.tidemark.replication.throttle.Throttled;
@@ -219,6 +221,17 @@ public final class Partition {
     public void remove(Runnable whenReleased) {
         end(Errors.UNKNOWN_TOPIC_OR_PARTITION, true, () -> {
             local.log().retire();
+            whenReleased.run();
+        });
+    }
+
+    /** As {@link #remove}, for a log that may be opened again. Writes nothing to a disk that hangs or is full. */
+    public void removeKeepingLog(Runnable whenReleased) {
+        end(Errors.UNKNOWN_TOPIC_OR_PARTITION, true, () -> {
+            if (isDiskBlocked() || local.room() != Room.FOR_ALL)
+                local.log().retire();
+            else
+                new LogRetirement(local.log()).retire();
             whenReleased.run();
         });
     }

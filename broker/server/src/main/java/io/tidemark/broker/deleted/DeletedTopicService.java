@@ -17,13 +17,16 @@ import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StateKind;
+import io.tidemark.common.status.DeletedTopicDescription;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -100,7 +103,7 @@ public final class DeletedTopicService implements BrokerService {
     private void handle(DeletedTopicsRequest request, ClusterImage image,
             Consumer<DeletedTopicsResponse> respond) {
         if (request.hasList())
-            respond.accept(list(image));
+            respond.accept(list(image, new HashSet<>(request.getLeavingBrokersList())));
         else if (!keepsTopics(image))
             respond.accept(
                     refused("Deleted topics are kept from level 4 of metadata.version on: upgrade all nodes,"
@@ -142,16 +145,19 @@ public final class DeletedTopicService implements BrokerService {
                 .areAmong(TopicReaders.of(request.getTopic(), image.access().acls(), isOpen));
     }
 
-    private DeletedTopicsResponse list(ClusterImage image) {
+    private DeletedTopicsResponse list(ClusterImage image, Set<Integer> leaving) {
         DeletedTopicsResponse.Builder response = DeletedTopicsResponse.newBuilder();
         if (keepsTopics(image))
             response.setRetentionMs(broker.images().settings().broker()
                     .currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS));
+        KeptCopies copies = new KeptCopies(image, broker.config());
         for (KeptTopic each : image.deletions().kept())
             response.addTopicsBuilder().setTopic(each.name()).setTopicId(UuidValues.of(each.id()))
                     .setPartitions(each.topic().partitions().size()).setDeletedAtMs(each.deletedAtMs())
-                    .addAllBrokers(each.brokers()).setNameTaken(image.topics().topic(each.name()) != null);
-        return response.build();
+                    .addAllBrokers(each.brokers()).setNameTaken(image.topics().topic(each.name()) != null)
+                    .setEndangered(copies.dependsOn(each, leaving)).addAllDrainedBrokers(copies.drainedBrokers(each));
+        long endangered = response.getTopicsList().stream().filter(DeletedTopicDescription::getEndangered).count();
+        return response.setEndangeredTopics((int) endangered).build();
     }
 
     private static DeletedTopicsResponse refused(String why) {

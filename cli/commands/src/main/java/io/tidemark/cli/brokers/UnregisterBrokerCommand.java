@@ -6,10 +6,12 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
+import io.tidemark.common.admin.cluster.KeptReplicaLoss;
 import io.tidemark.common.admin.plan.ObservedLayout;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,7 +50,7 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
         if (mayBeAbsent && BrokerSummary.of(observed).stream().noneMatch(each -> each.id() == id))
             return absent;
         check(BrokersCommand.find(observed, id));
-        warnOfDeletedTopics(client);
+        checkDeletedTopics(client);
         if (isDryRun)
             return "This would unregister broker " + id;
         try {
@@ -62,13 +64,12 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
     }
 
     /** A drain does not move their replicas. */
-    private void warnOfDeletedTopics(ClusterClient client) throws CommandException {
-        long kept = DeletedTopicsClient.open(client).all().stream()
-                .filter(each -> each.brokers().contains(id)).count();
-        if (kept > 0)
-            err().println(
-                    "Broker %d has replicas of %s; once it is unregistered, an undelete relies on their other replicas"
-                            .formatted(id, ConsoleText.count(kept, "deleted topic")));
+    private void checkDeletedTopics(ClusterClient client) throws CommandException {
+        KeptReplicaLoss loss = DeletedTopicsClient.withoutBrokers(client, Set.of(id));
+        Optional<String> objection = loss.objection();
+        if (objection.isPresent())
+            throw new CommandException(objection.get());
+        loss.warning().ifPresent(err()::println);
     }
 
     private void check(BrokerSummary broker) throws CommandException {

@@ -2,6 +2,7 @@ package io.tidemark.cli.reassign;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.plan.ObservedLayout;
 import io.tidemark.common.admin.plan.PlanGoal;
 import io.tidemark.common.admin.plan.ReassignmentPlan;
@@ -61,11 +62,23 @@ public final class BrokerDrain {
             drained.stream().filter(id -> observed.hiddenReplicas(id) > 0)
                     .forEach(id -> execution.note(
                             "Broker " + id + " keeps the replicas of topics that you may not describe"));
-            return execution.run(observed, last.plan(), last.view());
+            boolean isDone = execution.run(observed, last.plan(), last.view());
+            if (isDone && !drained.isEmpty())
+                noteDeletedTopics(drained);
+            return isDone;
         } catch (CommandException e) {
             if (!execution.hasStarted())
                 newlyCordoned.forEach(this::undo);
             throw e;
+        }
+    }
+
+    /** Called after the moves, during which further topics may have been deleted. */
+    private void noteDeletedTopics(Set<Integer> drained) {
+        try {
+            DeletedTopicsClient.withoutBrokers(client, drained).warning().ifPresent(execution::note);
+        } catch (CommandException e) {
+            execution.note(e.getMessage() + "; check 'tidemark brokers can-remove' before you remove a broker");
         }
     }
 

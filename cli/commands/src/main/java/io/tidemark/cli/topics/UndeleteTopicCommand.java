@@ -6,6 +6,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicSummary;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.text.ConsoleText;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,13 +38,11 @@ final class UndeleteTopicCommand extends ConnectingCommand {
                 throw new CommandException(
                         "Another topic has the name '" + name + "' now. Add --as NEW, or delete that"
                                 + " topic first and add --id " + topic.id());
-            int leaderless = deleted.undelete(name, topic.id(), newName == null ? name : newName, isDryRun);
+            List<String> advice = deleted.undelete(name, topic.id(), newName == null ? name : newName, isDryRun);
             out().println((isDryRun ? "Would undelete '" : "Undeleted '") + name
                     + (newName == null ? "" : "' as '" + newName)
                     + "' with " + ConsoleText.count(topic.partitions(), "partition"));
-            if (leaderless > 0)
-                out().println("No running replica of " + ConsoleText.count(leaderless, "partition")
-                        + " is known to have all records; 'tidemark cluster status' shows what their election waits for");
+            advice.forEach(out()::println);
         }
         return 0;
     }

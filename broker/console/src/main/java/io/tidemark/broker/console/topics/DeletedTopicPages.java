@@ -12,6 +12,8 @@ import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.DeletedTopicSummary;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Lists, undeletes and purges deleted topics. */
 public final class DeletedTopicPages {
@@ -43,9 +45,10 @@ public final class DeletedTopicPages {
 
     private static PageResult undelete(Visit visit) throws CommandException {
         String name = visit.require("as").strip();
-        DeletedTopicsClient.open(visit.cluster()).undelete(visit.require("name"), visit.require("id"), name,
-                false);
-        return new SeeOther(Href.topic(name), "Undeleted " + name);
+        List<String> sentences = new ArrayList<>(List.of("Undeleted " + name));
+        sentences.addAll(DeletedTopicsClient.open(visit.cluster())
+                .undelete(visit.require("name"), visit.require("id"), name, false));
+        return new SeeOther(Href.topic(name), String.join(". ", sentences));
     }
 
     private static PageResult purge(Visit visit) throws CommandException {

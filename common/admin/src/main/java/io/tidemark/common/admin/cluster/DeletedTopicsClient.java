@@ -7,8 +7,10 @@ import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
@@ -32,10 +34,19 @@ public final class DeletedTopicsClient {
 
     /** Reads the deleted topics. Apache Kafka and earlier releases have none. */
     public static DeletedTopicsClient open(ClusterClient cluster) throws CommandException {
+        return open(cluster, Set.of());
+    }
+
+    /** Reads what the removal of some brokers would mean for the deleted topics. */
+    public static KeptReplicaLoss withoutBrokers(ClusterClient cluster, Set<Integer> leaving) throws CommandException {
+        return new KeptReplicaLoss(leaving, open(cluster, leaving).listed);
+    }
+
+    private static DeletedTopicsClient open(ClusterClient cluster, Set<Integer> leaving) throws CommandException {
         String problem = "none is running";
         for (Node each : cluster.brokers()) {
-            NodeStatusResult result = ask(cluster, each, DeletedTopicsRequest.newBuilder().setList(true),
-                    LIST_TIMEOUT);
+            NodeStatusResult result = ask(cluster, each, 
+DeletedTopicsRequest.newBuilder().setList(true).addAllLeavingBrokers(leaving), LIST_TIMEOUT);
             DeletedTopicsResponse listed = result instanceof NodeStatusResult.Answered answered
                     ? answered.status().getDeletedTopics() : DeletedTopicsResponse.getDefaultInstance();
             problem = result instanceof NodeStatusResult.NotAnswered silent ? silent.detail()
@@ -98,11 +109,20 @@ public final class DeletedTopicsClient {
                         : ": a cluster keeps them from level 4 of metadata.version on, for deleted.topic.retention.ms"));
     }
 
-    /** Undeletes a topic under a name, and returns how many of its partitions have no leader yet. */
-    public int undelete(String name, String id, String newName, boolean validateOnly)
+    /** Undeletes a topic under a name, and returns a sentence for each thing that is left to do. */
+    public List<String> undelete(String name, String id, String newName, boolean validateOnly)
             throws CommandException {
-        return change(about(name, id).setUndeleteAs(newName).setValidateOnly(validateOnly))
-                .getLeaderlessPartitions();
+        DeletedTopicsRequest.Builder request = about(name, id).setUndeleteAs(newName);
+        int leaderless = change(request.setValidateOnly(validateOnly)).getLeaderlessPartitions();
+        List<String> advice = new ArrayList<>();
+        if (leaderless > 0)
+            advice.add("No running replica of " + ConsoleText.count(leaderless, "partition")
+                    + " is known to have all records; 'tidemark cluster status' shows what their election waits for");
+        listed.getTopicsList().stream().filter(each -> each.getTopicId().equals(request.getTopicId()))
+                .flatMap(each -> each.getDrainedBrokersList().stream())
+                .forEach(each -> advice.add("It has replicas on broker " + each
+                        + ", which is cordoned or unregistered; 'tidemark brokers drain " + each + "' moves them"));
+        return advice;
     }
 
     public void purge(String name, String id) throws CommandException {

@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
@@ -87,6 +88,29 @@ class DrainIT {
         await("cluster status", "Cordoned:    brokers 1 and 2\n");
         run(0, "brokers uncordon 2");
         await("cluster status", "Cordoned:    broker 1\n");
+    }
+
+    @Test
+    void theLastCopyOfADeletedTopicKeepsItsBroker() throws Exception {
+        run(0, "topics create both --replicas 2");
+        run(0, "topics delete orders --yes");
+        await("topics delete both --yes", "Deleted");
+        await("brokers can-remove 2", "is not cordoned");
+        assertThat(run(0, "brokers drain 2")).contains("could lose records of 1 deleted topic (orders)");
+        await("brokers can-remove 2", "1 deleted topic (orders)");
+        assertThat(run(0, "topics undelete orders --dry-run")).contains("'tidemark brokers drain 2'");
+        stopBroker();
+        assertThat(run(1, "brokers unregister 2")).contains("topics undelete", "topics purge");
+
+        restrict(ResourceType.TOPIC, "orders", AclOperation.DESCRIBE);
+        await("brokers can-remove 2", "1 deleted topic that you may not describe");
+        try (Admin admin = admin()) {
+            admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
+        }
+        await("topics purge orders --yes", "Purged");
+        await("brokers can-remove 2", "It is safe");
+        assertThat(run(0, "brokers unregister 2")).contains("Replicas of 1 deleted topic stay on broker 2");
+        await("topics undelete both --dry-run", "'tidemark brokers drain 2'");
     }
 
     @Test

@@ -3,10 +3,12 @@ package io.tidemark.common.admin.health.read;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.PollingPause;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.health.NodeSafety;
 import io.tidemark.common.admin.health.ObservedCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,7 +29,14 @@ public final class SafetyReader {
         this.client = client;
     }
 
-    public NodeSafety withoutPartitions() throws CommandException {
+    /** Deleted topics are checked last, when all brokers are known to have current metadata. */
+    public List<String> againstRemoving(Set<Integer> ids) throws CommandException {
+        List<String> reasons = withoutPartitions().againstRemoving(ids);
+        return reasons.isEmpty() ? DeletedTopicsClient.withoutBrokers(client, ids).objection().stream().toList()
+                : reasons;
+    }
+
+    private NodeSafety withoutPartitions() throws CommandException {
         long committedOffset = quorum().highWatermark();
         // Gives the brokers time to apply what was just committed.
         PollingPause.ofMillis(POLL_MS);

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,12 +48,25 @@ final class DeleteTopicsCommand extends ConnectingCommand {
         try (ClusterClient clusterClient = options.connectForChange()) {
             Map<String, TopicDescription> topics = new LinkedHashMap<>();
             for (String name : names)
-                topics.put(name, clusterClient.topic(name, AclOperation.DELETE));
+                topics.put(name, existing(clusterClient, name));
             if (!isSure)
                 throw unconfirmed(clusterClient, topics.values());
             delete(clusterClient, topics.values());
         }
         return 0;
+    }
+
+    private static TopicDescription existing(ClusterClient clusterClient, String name) throws CommandException {
+        try {
+            return clusterClient.topic(name, AclOperation.DELETE);
+        } catch (CommandException e) {
+            if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
+                throw e;
+            String advice = DeletedTopicsClient.open(clusterClient).named(name).isEmpty()
+                    ? "; 'tidemark topics list' lists them"
+                    : ": it is deleted already, and still kept; 'tidemark topics purge " + name + "' erases it";
+            throw new CommandException("There is no topic '" + name + "'" + advice, e.getCause());
+        }
     }
 
     /** A topic that is refused, for example a protected one, does not hide that the others are deleted. */

@@ -169,6 +169,7 @@ class UndeleteIT {
     private void aBrokerMissesThePurge() throws Exception {
         run("topics delete old --yes");
         cluster.process(3).terminate();
+        assertThat(refusal("topics delete old --purge --yes")).contains("'tidemark topics purge old'");
         assertThat(refusal("topics purge old")).contains("--yes");
         run("topics purge old --yes");
         run("topics delete orders --purge --yes");

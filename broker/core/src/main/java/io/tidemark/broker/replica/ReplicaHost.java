@@ -394,7 +394,7 @@ public final class ReplicaHost {
         if (kept != null && kept.withholds(id(topic, number)))
             return;
         PartitionImage partition = topic.partitions().get(number);
-        AssignedPartition assignedPartition = new AssignedPartition(id(topic, number),
+        AssignedPartition assignedPartition = new AssignedPartition(id(topic, number), topic.originalName(),
                 PartitionRegistration.of(partition, settings.mirroring(number)), settings.log(),
                 TopicSettings.minInsyncReplicas(settings.topic(), partition), settings.throttle().of(number));
         of(assignedPartition.partition().topicPartition()).assignments().add(assignedPartition);

@@ -333,7 +333,7 @@ public final class ShardReplicas {
             return;
         }
         log.reconfigure(newest.config());
-        Partition open = new Partition(context, partition, log, directory, newest.minInsyncReplicas());
+        Partition open = new Partition(context, partition, newest.originalName(), log, directory, newest.minInsyncReplicas());
         boolean isDeleted = unassigned.contains(partition);
         if (isDeleted || !isSame(partition, newest)) {
             if (isDeleted)
@@ -432,7 +432,7 @@ public final class ShardReplicas {
             notOpened(id, e);
             return;
         }
-        Partition partition = new Partition(context, id, log, replica.state().directory(),
+        Partition partition = new Partition(context, id, replica.newest().originalName(), log, replica.state().directory(),
                 replica.newest().minInsyncReplicas());
         partition.continueFrom(replica.state());
         serve(partition, replica.newest());

@@ -94,7 +94,7 @@ class ShardReplicasTest {
         PartitionRegistration registration = new PartitionRegistration(SELF, 1, 1, BrokerIds.of(SELF),
                 BrokerIds.of(SELF));
         shard.run(() -> replicas.assign(
-                new AssignedPartition(partition, registration, LogConfig.DEFAULT, 1, Throttled.NONE)));
+                new AssignedPartition(partition, partition.topic(), registration, LogConfig.DEFAULT, 1, Throttled.NONE)));
     }
 
     private PartitionLookup find(TopicIdPartition partition) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.catalog;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TopicKeys;
@@ -19,6 +20,8 @@ import org.apache.kafka.common.internals.Topic;
 /**
  * A topic as the store describes it.
  *
+ * @param originalName the name of its folder. Earlier releases know no other, and restore the topic under this one
+ * @param renamedTo the name under which it was undeleted; empty if it has its original one
  * @param clusterId the cluster that has written this
  * @param leaderEpoch the greatest leader epoch of a partition then. A restored topic begins with a later one, so its
  *     former cluster leaves this object alone
@@ -26,8 +29,9 @@ import org.apache.kafka.common.internals.Topic;
  * @param configs the topic's own configs
  * @param effective the values that decide which records are kept and copied, also where they are defaults of the brokers
  */
-public record CatalogTopic(int format, String name, String id, String clusterId, int leaderEpoch,
-        long metadataOffset,
+public record CatalogTopic(int format, @JsonProperty("name") String originalName,
+ @JsonObject.EmptyIfAbsent String renamedTo, String id, String clusterId, int leaderEpoch,
+ long metadataOffset,
         int partitions, int replicationFactor, Map<String, String> configs, Map<String, String> effective) {
     private static final List<ConfigKey<?>> DECISIVE = List.of(TopicKeys.CLEANUP_POLICY,
             TopicKeys.RETENTION_MS,
@@ -38,7 +42,9 @@ public record CatalogTopic(int format, String name, String id, String clusterId,
         if (!Uuid.fromString(id).toString().equals(id) || partitions < 1 || replicationFactor < 1)
             throw new IllegalArgumentException(
                     partitions + " partitions of " + id + " with " + replicationFactor + " replicas");
-        Topic.validate(name);
+        Topic.validate(originalName);
+        if (!renamedTo.isEmpty())
+            Topic.validate(renamedTo);
         configs = new TreeMap<>(configs);
         effective = new TreeMap<>(effective);
     }
@@ -47,7 +53,9 @@ public record CatalogTopic(int format, String name, String id, String clusterId,
         Map<String, String> effective = new TreeMap<>();
         DECISIVE.forEach(key -> effective.put(key.name(), text(config, key)));
         PartitionImage first = topic.partitions().get(0);
-        return new CatalogTopic(JsonObject.FORMAT, topic.name(), topic.id().toString(), image.clusterId(),
+        return new CatalogTopic(JsonObject.FORMAT, topic.originalName(),
+ topic.name().equals(topic.originalName()) ? "" : topic.name(),
+ topic.id().toString(), image.clusterId(),
                 leaderEpochOf(topic), image.endOffset(), topic.partitions().size(),
                 Math.max(1, first.replicas().size() - first.addingReplicas().size()),
                 image.configs().of(ConfigResource.topic(topic.name())).values(), effective);
@@ -64,13 +72,18 @@ public record CatalogTopic(int format, String name, String id, String clusterId,
         return greatest;
     }
 
+    /** The name by which clients know it. */
+    public String name() {
+        return renamedTo.isEmpty() ? originalName : renamedTo;
+    }
+
     public Uuid topicId() {
         return Uuid.fromString(id);
     }
 
     /** The folder with the objects of its partitions. */
     public String folder() {
-        return ObjectNames.folderOf(name, topicId());
+        return ObjectNames.folderOf(originalName, topicId());
     }
 
     /** Whether the topic uses the store; otherwise its objects are being deleted. */
@@ -82,10 +95,10 @@ public record CatalogTopic(int format, String name, String id, String clusterId,
     boolean supersedes(CatalogTopic stored) {
         boolean isNewer = leaderEpoch > stored.leaderEpoch
                 || (leaderEpoch == stored.leaderEpoch && metadataOffset >= stored.metadataOffset);
-        boolean isSame = clusterId.equals(stored.clusterId)
+        boolean isSame = clusterId.equals(stored.clusterId) && renamedTo.equals(stored.renamedTo)
                 && !RestoredTopic.isBetween(stored.leaderEpoch, leaderEpoch)
                 && partitions == stored.partitions && replicationFactor == stored.replicationFactor
                 && configs.equals(stored.configs) && effective.equals(stored.effective);
-        return name.equals(stored.name) && isNewer && !isSame;
+        return originalName.equals(stored.originalName) && isNewer && !isSame;
     }
 }

@@ -31,7 +31,7 @@ final class DeletedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);
 
     /** @param wasVisited whether a pass has looked for its objects */
-    private record Deleted(String name, Uuid id, int partitions, int leaderEpoch, boolean wasVisited) {}
+    private record Deleted(String name, String originalName, Uuid id, int partitions, int leaderEpoch, boolean wasVisited) {}
 
     private final Catalog catalog;
     private final StoreWriter writer;
@@ -50,7 +50,7 @@ final class DeletedTopics {
     /** Adds a topic that was deleted. Safe on any thread. */
     void add(TopicImage topic) {
         if (count.get() < MAX_WAITING) {
-            waiting.add(new Deleted(topic.name(), topic.id(), topic.partitions().size(),
+            waiting.add(new Deleted(topic.name(), topic.originalName(), topic.id(), topic.partitions().size(),
                     CatalogTopic.leaderEpochOf(topic), false));
             count.incrementAndGet();
         } else {
@@ -71,13 +71,13 @@ final class DeletedTopics {
             if (isDone)
                 count.decrementAndGet();
             else
-                waiting.add(new Deleted(topic.name, topic.id, topic.partitions, topic.leaderEpoch, true));
+                waiting.add(new Deleted(topic.name, topic.originalName, topic.id, topic.partitions, topic.leaderEpoch, true));
         }
     }
 
     /** Deletes the description first, so that nobody restores a part; returns whether the topic is done. */
     private boolean visit(Deleted topic) throws IOException {
-        String folder = ObjectNames.folderOf(topic.name, topic.id);
+        String folder = ObjectNames.folderOf(topic.originalName, topic.id);
         List<String> names = catalog.list(folder).stream().map(StoredObject::name).toList();
         try {
             if (isDescribedByAnother(topic) || isClaimedByAnother(topic, folder, names)) {
@@ -101,7 +101,7 @@ final class DeletedTopics {
     private boolean isDescribedByAnother(Deleted topic) throws IOException {
         return catalog.read(Catalog.nameOf(topic.id), CatalogTopic.class)
                 .filter(stored -> stored.leaderEpoch() > topic.leaderEpoch
-                        || !stored.name().equals(topic.name))
+                        || !stored.originalName().equals(topic.originalName))
                 .isPresent();
     }
 

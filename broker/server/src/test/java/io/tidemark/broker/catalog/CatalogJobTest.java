@@ -316,6 +316,30 @@ class CatalogJobTest {
     }
 
     @Test
+    void aTopicThatIsUndeletedUnderAnotherNameKeepsItsFolderUntilItIsPurged() throws IOException {
+        String ofSuccessor = ObjectNames.folderOf("orders", new Uuid(8, 8)) + "0/segment.log";
+        put(ofSuccessor, "");
+        Cluster cluster = describedWithASegment().apply(Events.topicKept(ORDERS, 1))
+                .apply(Events.topicUndeleted(ORDERS, "old", 2));
+        settle();
+        assertThat(topics()).singleElement()
+                .matches(topic -> topic.name().equals("old") && SEGMENT.startsWith(topic.folder()));
+        cluster.apply(Events.topicKept(ORDERS, 3)).apply(Events.topicUndeleted(ORDERS, "older", 4))
+                .apply(Events.topicKept(ORDERS, 5)).apply(Events.topicPurged(ORDERS, 6));
+        settle();
+        assertThat(names()).containsExactly(ofSuccessor);
+    }
+
+    @Test
+    void theDescriptionOfAnEarlierReleaseIsRead() throws IOException {
+        put(Catalog.nameOf(ORDERS), """
+                {"format":1,"name":"orders","id":"%s","clusterId":"c","leaderEpoch":0,"metadataOffset":0,
+                 "partitions":1,"replicationFactor":1,"configs":{},"effective":{}}""".formatted(ORDERS));
+        assertThat(topics()).singleElement()
+                .matches(topic -> topic.name().equals("orders") && SEGMENT.startsWith(topic.folder()));
+    }
+
+    @Test
     void aDeletedTopicWhoseDescriptionIsDamagedStays() throws IOException {
         Cluster cluster = describedWithASegment().apply(Events.topicDeleted(ORDERS));
         put(Catalog.nameOf(ORDERS), "{");

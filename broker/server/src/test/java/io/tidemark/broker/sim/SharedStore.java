@@ -12,6 +12,7 @@ import io.tidemark.replication.tier.CacheFiles;
 import io.tidemark.replication.tier.FaultyStore;
 import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.PartitionFolder;
+import io.tidemark.replication.tier.RemoteLocation;
 import io.tidemark.replication.tier.RemoteLog;
 import io.tidemark.replication.tier.RemoteReads;
 import io.tidemark.replication.tier.ShardTier;
@@ -96,7 +97,7 @@ final class SharedStore {
     /** Returns what is stored of a partition, without faults. */
     RemoteLog contentOf(TopicIdPartition partition) {
         try {
-            return PartitionFolder.manifests(objects, ObjectNames.folderOf(partition)).log();
+            return PartitionFolder.manifests(objects, new RemoteLocation(partition, partition.topic()).folder()).log();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,7 +105,7 @@ final class SharedStore {
 
     /** Deletes the orphans of a partition, as {@code tidemark tier sweep} does, and returns what is left. */
     PartitionFolder sweep(TopicIdPartition partition) {
-        String folder = ObjectNames.folderOf(partition);
+        String folder = new RemoteLocation(partition, partition.topic()).folder();
         try {
             // No election is unclean, but compaction on a leader's disk may have moved the border between two epochs.
             boolean withDiverged = world.clients.isCompacted();

@@ -20,6 +20,7 @@ import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.tier.FolderRepair;
 import io.tidemark.replication.tier.FolderRepair.Plan;
 import io.tidemark.replication.tier.ObjectNames;
+import io.tidemark.replication.tier.RemoteLocation;
 import io.tidemark.replication.tier.RemoteLog;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -75,13 +76,14 @@ final class RepairCommand extends StoreCommand {
             throw new CommandException("Give only one of --init, --take-over and names of topics");
         Catalog catalog = new Catalog(store);
         StoredTopics stored = new StoredTopics(cluster, catalog, problems::add);
+        TopicFolders folders = new TopicFolders(store, stored.all());
         if (initializes)
             initialize(catalog);
         else if (takesOver)
-            takeOver(cluster, catalog, stored);
+            takeOver(cluster, catalog, stored, folders);
         else
             for (TopicIdPartition each : chosen(cluster, stored))
-                rebuild(store, each);
+                rebuild(store, folders.locate(each));
         print(out());
     }
 
@@ -118,21 +120,21 @@ final class RepairCommand extends StoreCommand {
         return IntStream.range(0, count).mapToObj(each -> new TopicIdPartition(id, each, topic)).toList();
     }
 
-    private void rebuild(ObjectStore store, TopicIdPartition partition) throws IOException {
+    private void rebuild(ObjectStore store, RemoteLocation location) throws IOException {
         try {
-            Optional<Plan> plan = FolderRepair.of(store, partition).rebuild();
+            Optional<Plan> plan = FolderRepair.of(store, location).rebuild();
             if (plan.isPresent())
-                carryOut(partition, "rebuild", plan.get());
+                carryOut(location, "rebuild", plan.get());
         } catch (DamagedObjectException e) {
-            problems.add("Left out " + partition.topicPartition() + ": " + e.getMessage()
+            problems.add("Left out " + location.partition().topicPartition() + ": " + e.getMessage()
                     + "; put that object back, or move it out of the store to go on without it");
         }
     }
 
-    private void carryOut(TopicIdPartition partition, String action, Plan plan) throws IOException {
+    private void carryOut(RemoteLocation location, String action, Plan plan) throws IOException {
         if (!dryRun)
             plan.change().run();
-        repairs.add(new Repair(ObjectNames.folderOf(partition), action, Optional.of(plan.log())));
+        repairs.add(new Repair(location.folder(), action, Optional.of(plan.log())));
     }
 
     private List<RemoteStorageStatus> statuses(ClusterClient cluster) throws CommandException {
@@ -157,18 +159,19 @@ final class RepairCommand extends StoreCommand {
     // ---- taking over
 
     /** Leases and grants go last, and only if nothing was left out: with that the brokers write again. */
-    private void takeOver(ClusterClient cluster, Catalog catalog, StoredTopics stored)
+    private void takeOver(ClusterClient cluster, Catalog catalog, StoredTopics stored, TopicFolders folders)
             throws CommandException, IOException {
         List<RemoteStorageStatus> statuses = statuses(cluster);
         for (TieredPartition each : failing(statuses)) {
             TopicIdPartition partition = new TopicIdPartition(cluster.topic(each.getTopic()).topicId(),
                     each.getPartition(), each.getTopic());
-            Optional<WriterLease> owner = stored.ownerOf(ObjectNames.folderOf(partition));
+            RemoteLocation location = folders.locate(partition);
+            Optional<WriterLease> owner = stored.ownerOf(location.folder());
             if (owner.filter(StoredTopics::isRunning).isPresent())
                 requireOwnBroker(partition, owner.get(), statuses);
             else if (owner.filter(lease -> isUnchanged(lease, statuses)).isEmpty())
-                carryOut(partition, "take over",
-                        FolderRepair.of(catalog.store(), partition).takeOver(each.getLocalStartOffset()));
+                carryOut(location, "take over",
+                        FolderRepair.of(catalog.store(), location).takeOver(each.getLocalStartOffset()));
         }
         if (problems.isEmpty())
             releaseLeases(catalog, cluster.await(cluster.admin().describeCluster().clusterId()), statuses);

@@ -32,8 +32,7 @@ record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch
         List<Extent> partitions = new ArrayList<>();
         int leaderEpoch = topic.leaderEpoch();
         for (int i = 0; i < topic.partitions(); i++) {
-            PartitionFolder folder = PartitionFolder.list(store,
-                    ObjectNames.folderOf(new TopicIdPartition(topic.topicId(), i, topic.name())), "")
+            PartitionFolder folder = PartitionFolder.list(store, topic.folder() + i + "/", "")
                     .withAllManifests();
             RemoteLog log = folder.log();
             partitions.add(new Extent(log.startOffset(), log.endOffset(), log.sizeInBytes()));
@@ -67,7 +66,8 @@ record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch
                 configs.putIfAbsent(key, value);
         });
         configs.put(RestoredTopic.CONFIG,
-                new RestoredTopic(topic.topicId(), leaderEpoch + RestoredTopic.EPOCH_GAP).toString());
+                new RestoredTopic(topic.topicId(), leaderEpoch + RestoredTopic.EPOCH_GAP,
+ topic.renamedTo().isEmpty() ? "" : topic.originalName()).toString());
         return new NewTopic(topic.name(), topic.partitions(), (short) replicationFactor).configs(configs);
     }
 }

@@ -76,9 +76,9 @@ public final class LeaderTiering {
                     local.id(), NO_STORE);
         lacksStore = shared == null && config.isOn();
         if (tier == null && shared != null && (config.isOn() || config.isDeletedWhenOff()))
-            tier = new LeaderTier(shared, local.id(), leaderEpoch, epochStartOffset, new Callbacks());
+            tier = new LeaderTier(shared, local.remoteLocation(), leaderEpoch, epochStartOffset, new Callbacks());
         if (damage == null && shared != null && isOn())
-            damage = new DamagedSegments(shared, local.id(), leaderEpoch, this::remote,
+            damage = new DamagedSegments(shared, local.remoteLocation(), leaderEpoch, this::remote,
                     this::damageChanged);
         if (tier != null)
             tier.step();
@@ -253,7 +253,7 @@ public final class LeaderTiering {
     }
 
     private String folder() {
-        return ObjectNames.folderOf(local.id());
+        return local.remoteLocation().folder();
     }
 
     /** Returns the end offset of the greatest leader epoch that is not above {@code leaderEpoch} (KIP-279). */

@@ -72,7 +72,7 @@ final class TieredRestart {
         });
         follower.awaitStore();
         tier.transfers().run(
-                () -> RestartPoint.ofFollower(tier.store(), local.id(), leaderEpoch, leaderStartOffset),
+                () -> RestartPoint.ofFollower(tier.store(), local.remoteLocation(), leaderEpoch, leaderStartOffset),
                 found -> {
                     if (found.isPresent() && follower.equals(role.get()) && !jobs.isLogHeld())
                         restart(found.get());
@@ -132,7 +132,7 @@ final class TieredRestart {
                 leadEmpty(leaderEpoch);
         };
         tier.shard().schedule(PATIENCE_MS, () -> decide.accept(false));
-        tier.transfers().run(() -> RestartPoint.hasRecords(tier.store(), local.id()), decide,
+        tier.transfers().run(() -> RestartPoint.hasRecords(tier.store(), local.remoteLocation()), decide,
                 _ -> decide.accept(false));
     }
 
@@ -143,7 +143,7 @@ final class TieredRestart {
             if (isWaitingToLead(leaderEpoch))
                 role.resume();
         });
-        tier.transfers().run(() -> RestartPoint.ofLeader(tier, local.id(), leaderEpoch),
+        tier.transfers().run(() -> RestartPoint.ofLeader(tier, local.remoteLocation(), leaderEpoch),
                 found -> {
                     if (isWaitingToLead(leaderEpoch))
                         lead(leaderEpoch, found);

@@ -13,6 +13,7 @@ import io.tidemark.replication.repair.ReplicaRepair;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.space.Room;
+import io.tidemark.replication.tier.RemoteLocation;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalReplica {
     private final JobContext context;
     private final TopicIdPartition id;
+    private final String originalName;
     private final ReplicaRepair repair;
     private final Runnable onFlushed;
     private final DiskShare diskShare;
@@ -46,10 +48,11 @@ public final class LocalReplica {
      * @param onFlushed runs after each flush, successful or not
      * @param wakeReaders wakes the pending fetches
      */
-    public LocalReplica(JobContext context, RepairPorts repairs, TopicIdPartition id, PartitionLog log,
-            LogDirectory directory, int minInsyncReplicas, Runnable onFlushed, Runnable wakeReaders) {
+    public LocalReplica(JobContext context, RepairPorts repairs, TopicIdPartition id, String originalName,
+ PartitionLog log, LogDirectory directory, int minInsyncReplicas, Runnable onFlushed, Runnable wakeReaders) {
         this.context = context;
         this.id = id;
+        this.originalName = originalName;
         this.repair = new ReplicaRepair(repairs);
         this.onFlushed = onFlushed;
         this.wakeReaders = () -> {
@@ -65,6 +68,11 @@ public final class LocalReplica {
 
     public TopicIdPartition id() {
         return id;
+    }
+
+    /** Where its objects are, if its topic has remote storage. */
+    public RemoteLocation remoteLocation() {
+        return new RemoteLocation(id, originalName);
     }
 
     /** The current log. A move to another log directory replaces it, so callers must not keep it. */

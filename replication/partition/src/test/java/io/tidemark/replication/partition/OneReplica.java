@@ -43,6 +43,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -60,6 +61,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSchedule {
     public static final int SELF = 1;
+
+    /** Its topic was undeleted under another name, so that no use of remote storage can depend on the present one. */
+    public static final String ORIGINAL_NAME = "first";
+
 
     /** How many tasks the I/O thread takes before it rejects one. */
     static final int MAX_IO_TASKS = 11;
@@ -174,7 +179,9 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     private Partition open(int number) {
-        return SimulatedReplicas.open(context, store, new TopicIdPartition(TOPIC_ID, number, "t"), minInsync);
+        TopicIdPartition id = new TopicIdPartition(TOPIC_ID, number, "t");
+        return new Partition(context, id, ORIGINAL_NAME, store.create(id.topicPartition(), TOPIC_ID),
+                Objects.requireNonNull(store.directoryOf(id.topicPartition())), minInsync);
     }
 
     /** Opens another partition on the same shard, which this broker leads in epoch 1 with all replicas in sync. */

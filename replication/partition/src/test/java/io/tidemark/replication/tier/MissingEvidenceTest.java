@@ -48,7 +48,7 @@ class MissingEvidenceTest {
     }
 
     private void repair() throws IOException {
-        FolderRepair.of(replica.store, OneReplica.id()).rebuild().orElseThrow().change().run();
+        FolderRepair.of(replica.store, TieredReplica.LOCATION).rebuild().orElseThrow().change().run();
         replica.retry();
     }
 
@@ -129,7 +129,7 @@ class MissingEvidenceTest {
         replica.write(30);
         replica.settle();
         RemoteLog lost = replica.remote();
-        assertThat(FolderRepair.of(replica.store, OneReplica.id()).rebuild()).isEmpty();
+        assertThat(FolderRepair.of(replica.store, TieredReplica.LOCATION).rebuild()).isEmpty();
         replica.delete(List.of(manifest()));
         repair();
         assertThat(replica.remote()).isEqualTo(lost);
@@ -186,7 +186,7 @@ class MissingEvidenceTest {
     @Test
     void aManifestThatAListingHasHiddenIsNotLeftBehind() throws IOException {
         replica.claim(50);
-        RemotePartition objects = new RemotePartition(replica.faulty, replica.writer, OneReplica.id(), 51);
+        RemotePartition objects = new RemotePartition(replica.faulty, replica.writer, TieredReplica.LOCATION, 51);
         objects.load(RemotePartition.LocalLog.none(), found -> found);
         replica.faulty.shortenListings(1, FaultyStore::withoutNewestManifest);
         objects.deleteUnlisted();

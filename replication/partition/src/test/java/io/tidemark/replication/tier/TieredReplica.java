@@ -53,7 +53,8 @@ final class TieredReplica {
             .with(Retention.FOR_EVER).with(new Tiering(true, LOCAL, true, false));
     static final List<Path> DIRECTORIES = List.of(Path.of("/data"), Path.of("/other"));
     static final Path CACHE = Path.of("/cache");
-    static final String FOLDER = ObjectNames.folderOf(OneReplica.id());
+    static final RemoteLocation LOCATION = new RemoteLocation(OneReplica.id(), OneReplica.ORIGINAL_NAME);
+    static final String FOLDER = LOCATION.folder();
 
     private static final Path REMOTE = Path.of("/remote");
     private static final int MAX_FETCHES = 20_000;
@@ -240,7 +241,7 @@ final class TieredReplica {
 
     /** Begins a leader epoch in the store as another leader of this cluster does. */
     RemotePartition claim(int leaderEpoch) throws IOException {
-        RemotePartition objects = new RemotePartition(store, writer, OneReplica.id(), leaderEpoch);
+        RemotePartition objects = new RemotePartition(store, writer, LOCATION, leaderEpoch);
         objects.load(new RemotePartition.LocalLog(0, 0, new LeaderEpochs()), found -> found);
         return objects;
     }

@@ -67,11 +67,11 @@ public final class DamagedSegments {
      * @param remote returns what is in the store; null if that is not known
      * @param onChange called when a part was verified, so that readers may get another result
      */
-    public DamagedSegments(ShardTier shared, TopicIdPartition partition, int leaderEpoch,
+    public DamagedSegments(ShardTier shared, RemoteLocation location, int leaderEpoch,
             Supplier<@Nullable RemoteLog> remote, Runnable onChange) {
         this.shared = shared;
-        this.partition = partition;
-        this.verifier = new SegmentVerifier(shared.store(), ObjectNames.folderOf(partition), leaderEpoch);
+        this.partition = location.partition();
+        this.verifier = new SegmentVerifier(shared.store(), location.folder(), leaderEpoch);
         this.remote = remote;
         this.onChange = onChange;
         this.recheckBackoff = Transfers.backoff(shared.randomness());

@@ -41,9 +41,9 @@ public record FolderRepair(TopicIdPartition partition, PartitionFolder listing) 
     public record Plan(RemoteLog log, Change change) {}
 
     /** Lists a partition's folder. */
-    public static FolderRepair of(ObjectStore store, TopicIdPartition partition) throws IOException {
-        return new FolderRepair(partition,
-                PartitionFolder.list(store, ObjectNames.folderOf(partition), "").withAllManifests());
+    public static FolderRepair of(ObjectStore store, RemoteLocation location) throws IOException {
+        return new FolderRepair(location.partition(),
+                PartitionFolder.list(store, location.folder(), "").withAllManifests());
     }
 
     /**

@@ -97,10 +97,10 @@ public final class LeaderTier {
     private List<Runnable> whenDeleted = new ArrayList<>(0);
 
     /** @param epochStartOffset the first offset of this leader epoch */
-    public LeaderTier(ShardTier shared, TopicIdPartition partition, int leaderEpoch, long epochStartOffset,
+    public LeaderTier(ShardTier shared, RemoteLocation location, int leaderEpoch, long epochStartOffset,
             Replica replica) {
-        this(shared, partition, new RemoteState(
-                new RemotePartition(shared.store(), shared.writer(), partition, leaderEpoch), null,
+        this(shared, location.partition(), new RemoteState(
+                new RemotePartition(shared.store(), shared.writer(), location, leaderEpoch), null,
                 epochStartOffset), replica);
     }
 

@@ -20,13 +20,15 @@ import org.apache.kafka.common.Uuid;
  *       BASEOFFSET-LEADEREPOCH-UNIQUE.index      where they are, and the aborted transactions
  *       BASEOFFSET-LEADEREPOCH-UNIQUE.snapshot   the producers' states at its end, if there are any
  * </pre>
+ *
+ * <p>TOPIC is the name that the topic was created with ({@link RemoteLocation}).
  */
 public final class ObjectNames {
     /** The folder with a folder for each name of a topic. */
     public static final String TOPICS = "topics/";
 
     static final String LEADER = "leader-";
-    static final String OWNER = "owner";
+    public static final String OWNER = "owner";
     static final String MANIFEST = "manifest-";
     static final String DIVERGED = "diverged-";
     static final String LOG = ".log";
@@ -45,11 +47,6 @@ public final class ObjectNames {
     /** The folder of a topic's partitions; it ends with a slash. */
     public static String folderOf(String topic, Uuid topicId) {
         return TOPICS + topic + "/" + topicId + "/";
-    }
-
-    /** The folder of a partition's objects; it ends with a slash. */
-    public static String folderOf(TopicIdPartition partition) {
-        return folderOf(partition.topic(), partition.topicId()) + partition.partition() + "/";
     }
 
     static String leader(int leaderEpoch) {

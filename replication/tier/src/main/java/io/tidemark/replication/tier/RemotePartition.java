@@ -70,12 +70,12 @@ public final class RemotePartition {
     /** Whether a request has failed, so that only a listing shows which objects there are. */
     private boolean mayHaveOrphans;
 
-    public RemotePartition(ObjectStore store, StoreWriter writer, TopicIdPartition partition,
+    public RemotePartition(ObjectStore store, StoreWriter writer, RemoteLocation location,
             int leaderEpoch) {
         this.store = store;
-        this.partition = partition;
+        this.partition = location.partition();
         this.leaderEpoch = leaderEpoch;
-        this.folder = ObjectNames.folderOf(partition);
+        this.folder = location.folder();
         this.claim = new PartitionClaim(store, writer, folder, leaderEpoch);
     }
 

@@ -28,10 +28,10 @@ public record RestartPoint(long offset, @Nullable ByteBuffer producers) {
      * @param localStartOffset the first offset on the leader's disk
      * @return empty until the leader has compared the store with its log
      */
-    public static Optional<RestartPoint> ofFollower(ObjectStore store, TopicIdPartition partition,
+    public static Optional<RestartPoint> ofFollower(ObjectStore store, RemoteLocation location,
             int leaderEpoch,
             long localStartOffset) throws IOException {
-        PartitionFolder folder = PartitionFolder.manifests(store, ObjectNames.folderOf(partition))
+        PartitionFolder folder = PartitionFolder.manifests(store, location.folder())
                 .withAllManifests();
         if (folder.leaderEpoch() != leaderEpoch)
             return Optional.empty();
@@ -65,17 +65,17 @@ public record RestartPoint(long offset, @Nullable ByteBuffer producers) {
      * the store. The snapshots of producers are dropped: the ends of their transactions are lost, and another cluster gives
      * the same ids to other producers.
      */
-    public static RestartPoint ofLeader(ShardTier tier, TopicIdPartition partition, int leaderEpoch)
+    public static RestartPoint ofLeader(ShardTier tier, RemoteLocation location, int leaderEpoch)
             throws IOException {
-        RemoteLog log = new RemotePartition(tier.store(), tier.writer(), partition, leaderEpoch)
+        RemoteLog log = new RemotePartition(tier.store(), tier.writer(), location, leaderEpoch)
                 .load(RemotePartition.LocalLog.none(), RemoteLog::withoutProducers);
         return new RestartPoint(log.endOffset(), null);
     }
 
     /** Returns whether the store shows that a partition has had records. Writes nothing. */
-    public static boolean hasRecords(ObjectStore store, TopicIdPartition partition) throws IOException {
+    public static boolean hasRecords(ObjectStore store, RemoteLocation location) throws IOException {
         try {
-            return PartitionFolder.list(store, ObjectNames.folderOf(partition), "").log().endOffset() > 0;
+            return PartitionFolder.list(store, location.folder(), "").log().endOffset() > 0;
         } catch (DamagedObjectException unreadable) {
             return true;
         }

@@ -10,10 +10,12 @@ import org.apache.kafka.common.Uuid;
  *
  * @param id the topic id, which is never reused
  * @param name the name, unique among the current topics
+ * @param originalName the name that it was created with, which its objects in remote storage keep
  * @param partitions the partitions, numbered from 0
  * @param unknown fields that newer nodes wrote
  */
-public record TopicImage(Uuid id, String name, PartitionVector partitions, UnknownFieldSet unknown) {
+public record TopicImage(Uuid id, String name, String originalName, PartitionVector partitions,
+ UnknownFieldSet unknown) {
     public TopicImage {
         if (id.equals(Uuid.ZERO_UUID))
             throw new IllegalArgumentException("topic '" + name + "' has no id");
@@ -22,12 +24,13 @@ public record TopicImage(Uuid id, String name, PartitionVector partitions, Unkno
     }
 
     static TopicImage created(TopicCreated event) {
-        return new TopicImage(UuidValues.toUuid(event.getTopicId()), event.getName(), PartitionVector.EMPTY,
-                event.getUnknownFields());
+        return new TopicImage(UuidValues.toUuid(event.getTopicId()), event.getName(),
+ event.getOriginalName().isEmpty() ? event.getName() : event.getOriginalName(),
+ PartitionVector.EMPTY, event.getUnknownFields());
     }
 
     TopicImage with(PartitionVector newPartitions) {
-        return new TopicImage(id, name, newPartitions, unknown);
+        return new TopicImage(id, name, originalName, newPartitions, unknown);
     }
 
     /** The record that creates this topic, without its partitions. */
@@ -35,6 +38,7 @@ public record TopicImage(Uuid id, String name, PartitionVector partitions, Unkno
         return TopicCreated.newBuilder()
                 .setTopicId(UuidValues.of(id))
                 .setName(name)
+                .setOriginalName(originalName.equals(name) ? "" : originalName)
                 .setUnknownFields(unknown)
                 .build();
     }

@@ -65,7 +65,7 @@ final class TopicsReplay {
             throw new ContradictingRecord(
                     "topic '" + name + "' was undeleted, but there is one with that name");
         MutableTopic topic = new MutableTopic(before.topic(kept.id()),
-                new TopicImage(kept.id(), name, kept.partitions(), kept.unknown()));
+                new TopicImage(kept.id(), name, kept.originalName(), kept.partitions(), kept.unknown()));
         topic.changed.set(0, kept.partitions().size());
         mutable.put(kept.id(), topic);
         names.put(name, kept.id());

@@ -5,6 +5,7 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigChanged;
 import io.tidemark.common.metadata.record.ConfigEntry;
@@ -108,7 +109,8 @@ final class TopicCreation {
         List<MetadataRecord> records = new ArrayList<>();
         records.add(MetadataRecord.newBuilder()
                 .setTopicCreated(
-                        TopicCreated.newBuilder().setTopicId(UuidValues.of(id)).setName(topic.name()))
+                        TopicCreated.newBuilder().setTopicId(UuidValues.of(id)).setName(topic.name())
+.setOriginalName(restored.map(RestoredTopic::originalName).orElse("")))
                 .build());
         if (!own.isEmpty())
             records.add(configChanged(topic.name(), own));
@@ -171,6 +173,11 @@ final class TopicCreation {
             return refused(Errors.INVALID_CONFIG,
                     RestoredTopic.CONFIG + " must be TOPICID:LEADEREPOCH, for a topic with"
                             + " remote.storage.enable; 'tidemark tier restore' sets it.");
+        if (!restored.get().originalName().isEmpty()
+                && image.features().level(KnownFeatures.METADATA_VERSION) < KnownFeatures.WITH_DELETED_TOPICS)
+            return refused(Errors.INVALID_CONFIG,
+                    "The topic was undeleted under another name, so older nodes would not find its objects:"
+                            + " upgrade all nodes, then run 'tidemark features upgrade'.");
         if (image.deletions().isKept(restored.get().topicId()))
             return refused(Errors.INVALID_CONFIG,
                     "The topic was deleted here, and is still kept with all its records:"

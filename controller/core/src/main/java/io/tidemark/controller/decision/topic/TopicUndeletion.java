@@ -57,10 +57,6 @@ record TopicUndeletion(ClusterImage image, KeptTopic kept, String name, Decision
             return Optional.of(
                     "The name " + name + " is reserved for the cluster's own records: choose another one.");
         Map<String, String> own = kept.config().values();
-        if (new TopicConfigs(image, context).with(own).get(TopicKeys.REMOTE_STORAGE_ENABLE))
-            return Optional
-                    .of("The objects in remote storage have the topic's name, so it can only return as "
-                            + kept.name() + ". If another topic has that name, delete it first.");
         return context.policies().refuse(() -> new PolicyVerdicts.OfTopic(new RequestMetadata(name,
                 kept.topic().partitions().size(), (short) replicas().getFirst().size(), null, own)))
                 .map(Refusal::why);

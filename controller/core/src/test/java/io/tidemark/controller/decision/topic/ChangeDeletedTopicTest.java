@@ -117,9 +117,16 @@ class ChangeDeletedTopicTest {
     }
 
     @Test
-    void aRefusedOrValidatedChangeLeavesTheTopicKept() {
+    void aTieredTopicReturnsUnderAnotherNameAndRemembersItsFirst() {
         image = image.replay(
                 Events.config(ConfigResourceType.TOPIC, "orders", Map.of("remote.storage.enable", "true")));
+        delete("orders");
+        undelete("old");
+        assertThat(ClusterImages.topic(image, "old").originalName()).isEqualTo("orders");
+    }
+
+    @Test
+    void aRefusedOrValidatedChangeLeavesTheTopicKept() {
         delete("orders");
         assertThat(change(request().setUndeleteAs("orders").setValidateOnly(true))).isEmpty();
         assertThat(ChangeDeletedTopic
@@ -127,8 +134,7 @@ class ChangeDeletedTopicTest {
                 .response().getError()).contains("memory for 0 more");
         image = image.replay(Events.topic(new Uuid(9, 9), "orders"));
 
-        Map.of("orders", "Another topic has", "a/b", "may contain only", "__consumer_offsets", "reserved",
-                "old", "remote storage")
+        Map.of("orders", "Another topic has", "a/b", "may contain only", "__consumer_offsets", "reserved")
                 .forEach((name, why) -> assertThat(change(request().setUndeleteAs(name))).contains(why));
         assertThat(change(request().setTopic("mine").setPurgeBecause("")))
                 .contains("No deleted topic has this name");

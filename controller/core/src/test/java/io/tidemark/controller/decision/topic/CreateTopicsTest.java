@@ -240,7 +240,7 @@ class CreateTopicsTest {
 
     @Test
     void aRestoredTopicHasItsOldIdALaterLeaderEpochAndOnlyItsLeadersInSync() {
-        RestoredTopic restored = new RestoredTopic(new Uuid(7, 7), 1_005);
+        RestoredTopic restored = new RestoredTopic(new Uuid(7, 7), 1_005, "");
         ClusterImage image = ClusterImages.replayed(THREE,
                 tiered(THREE, "t", RestoredTopic.CONFIG, restored.toString()).records());
         assertThat(ClusterImages.topic(image, "t").id()).isEqualTo(restored.topicId());
@@ -254,9 +254,19 @@ class CreateTopicsTest {
                 "A topic already has the id");
     }
 
+    @Test
+    void aRenamedTopicIsRestoredOnlyIfAllNodesFindItsObjects() {
+        String restored = new RestoredTopic(new Uuid(7, 7), 1_005, "first").toString();
+        assertRefused(tiered(THREE.replay(Events.featureLevel("metadata.version", 3)), "t",
+                RestoredTopic.CONFIG, restored), Errors.INVALID_CONFIG, "features upgrade");
+        ClusterImage image = THREE.replay(Events.featureLevel("metadata.version", 4));
+        image = ClusterImages.replayed(image, tiered(image, "t", RestoredTopic.CONFIG, restored).records());
+        assertThat(ClusterImages.topic(image, "t").originalName()).isEqualTo("first");
+    }
+
     @ParameterizedTest
     @CsvSource({"''", "yes", "AAAAAAAAAAcAAAAAAAAABw:0", "AAAAAAAAAAcAAAAAAAAABw:9999999999",
-        "AAAAAAAAAAAAAAAAAAAAAQ:5"})
+        "AAAAAAAAAAAAAAAAAAAAAQ:5", "AAAAAAAAAAcAAAAAAAAABw:5:..", "AAAAAAAAAAcAAAAAAAAABw:5:a/b"})
     void aRestoreNeedsAnIdAndAnEpochThatATopicMayHave(String value) {
         assertRefused(tiered(THREE, "t", RestoredTopic.CONFIG, value), Errors.INVALID_CONFIG,
                 "remote.storage.restore must be TOPICID:LEADEREPOCH");

@@ -10,14 +10,18 @@ import io.tidemark.broker.mirror.verify.CopyVerifier;
 import io.tidemark.broker.mirror.verify.CopyVerifier.Demand;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.text.ClientPattern;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.config.DeletionProtection;
 import io.tidemark.controller.decision.mirror.MirrorRules;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -83,7 +87,8 @@ final class MirrorRequests {
     static Optional<Refusal> refuse(ClusterImage image, MirrorRequest request) {
         if (request.hasChange() || request.hasCheck())
             return MirrorRules.refuseLevel(image).or(() -> request.hasCheck()
-                    ? MirrorRules.refuseCheck(request.getCheck()) : refuseChange(request.getChange()));
+                    ? MirrorRules.refuseCheck(request.getCheck()) 
+: refuseChange(request.getChange()).or(() -> refuseDiscard(image, request.getChange())));
         boolean isOfAll = request.hasDescribe() && request.getName().isEmpty();
         return isOfAll || image.mirrors().mirror(request.getName()) != null ? Optional.empty()
                 : Optional.of(MirrorRules.unknown(request.getName()));
@@ -103,6 +108,13 @@ final class MirrorRequests {
                 .validate(
                         altersClient ? change.getAlter().getDefinition() : change.getCreate().getDefinition())
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
+    }
+
+    /** The controller cannot refuse a later base offset, since it is also how a leader begins an empty copy. */
+    private static Optional<Refusal> refuseDiscard(ClusterImage image, MirrorChange change) {
+        return change.getAdjust().getPartitionsList().stream().filter(CopyAdjustment::hasBounds)
+                .map(each -> image.topics().topic(UuidValues.toUuid(each.getTopicId()))).filter(Objects::nonNull)
+                .flatMap(topic -> DeletionProtection.refuseDeletion(image, topic.name()).stream()).findFirst();
     }
 
     private void serve(MirrorRequest request, Consumer<MirrorResponse> done) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorTopicFilter;
@@ -12,6 +14,8 @@ import io.tidemark.common.mirror.SourceMetadata;
 import io.tidemark.controller.decision.Refusal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +40,19 @@ class MirrorRequestsTest {
                 .setValue("PIGEON");
         assertThat(MirrorRequests.refuse(IMAGE, request.build())).map(Refusal::error)
                 .contains(Errors.INVALID_CONFIG);
+    }
+
+    @Test
+    void aClientCannotDiscardAProtectedCopyThatItsSourceHasOvertaken() {
+        Uuid id = new Uuid(1, 1);
+        ClusterImage image = IMAGE.replay(Events.topic(id, "orders"));
+        request.getChangeBuilder().getAdjustBuilder().addPartitionsBuilder().setTopicId(UuidValues.of(id))
+                .getBoundsBuilder().setBaseOffset(9).setLogStartOffset(9);
+        assertThat(MirrorRequests.refuse(image, request.build())).isEmpty();
+        image = image.replay(
+                Events.config(ConfigResourceType.TOPIC, "orders", Map.of("deletion.protection.enable", "true")));
+        assertThat(MirrorRequests.refuse(image, request.build())).map(Refusal::error)
+                .contains(Errors.POLICY_VIOLATION);
     }
 
     @Test

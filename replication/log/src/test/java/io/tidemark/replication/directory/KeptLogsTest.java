@@ -213,6 +213,24 @@ class KeptLogsTest {
     }
 
     @Test
+    void beyondTheirBoundTheOldestDelayedLogGoesEarly() throws Exception {
+        LogStore store = filled();
+        store.delete(ORDERS, 1_000);
+        store.create(ORDERS, ID).retire();
+        store.delete(ORDERS, 2_000);
+        DelayedRemovals removals = store.directories().getFirst().removals();
+        SeededRandomness random = new SeededRandomness(2);
+        for (int i = 2; i < DelayedRemovals.MAX_LOGS; i++)
+            removals.add(PartitionDirectoryName.toDeleteAt(ORDERS, clock.wallMs() + 3_000 + i, random));
+        removals.removeDue(clock.wallMs(), 0);
+        assertThat(logs()).hasSize(2);
+        removals.add(PartitionDirectoryName.toDeleteAt(ORDERS, clock.wallMs() + 3_000, random));
+        removals.removeDue(clock.wallMs(), 0);
+        assertThat(logs()).map(each -> Objects.requireNonNull(PartitionDirectoryName.parse(each)).deleteAtMs())
+                .containsExactly(clock.wallMs() + 2_000);
+    }
+
+    @Test
     void aLackOfSpaceEndsTheDelay() throws Exception {
         LogStore store = filled();
         store.delete(ORDERS, Long.MAX_VALUE);

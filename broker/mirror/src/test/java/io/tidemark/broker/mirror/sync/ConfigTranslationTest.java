@@ -43,6 +43,14 @@ class ConfigTranslationTest {
     }
 
     @Test
+    void deletionProtectionIsNeitherCopiedNorRemoved() {
+        report("deletion.protection.enable", "true", OF_TOPIC);
+        assertThat(changes(Map.of())).isEmpty();
+        report("deletion.protection.enable", "false", BUILT_IN);
+        assertThat(changes(Map.of("deletion.protection.enable", "true"))).isEmpty();
+    }
+
+    @Test
     void aDifferentDefaultOfTheSourceIsSetOnce() {
         assertThat(changes(Map.of())).isEmpty();
         report("retention.ms", "-1", OF_BROKER);

@@ -6,6 +6,7 @@ import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -25,6 +26,15 @@ class MirrorSimulationTest {
         System.err.println("mirrors, " + seeds + " seeds: " + counts);
         if (seeds >= SEEDS)
             assertThat(counts).containsOnlyKeys(Situation.values());
+    }
+
+    @Test
+    void aProtectedCopyDoesNotFollowTheDeletesOfItsSource() {
+        long seed = LongStream.range(0, SEEDS).mapToObj(MirrorSeed::of)
+                .filter(each -> each.followsDeletes() && each.hasDeletions() && !each.isUnclean())
+                .findFirst().orElseThrow().number();
+        assertThat(new MirrorWorld(seed).outlivesItsSource(false)).isFalse();
+        assertThat(new MirrorWorld(seed).outlivesItsSource(true)).isTrue();
     }
 
     @Test

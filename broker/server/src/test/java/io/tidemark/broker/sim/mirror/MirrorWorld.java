@@ -1,6 +1,9 @@
 package io.tidemark.broker.sim.mirror;
 
 import io.tidemark.broker.sim.ClusterBroker;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.ConfigResourceType;
+import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedNetwork;
 import io.tidemark.sim.SimulatedScheduler;
@@ -8,6 +11,7 @@ import io.tidemark.sim.SimulatedShard;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -78,6 +82,21 @@ final class MirrorWorld {
         await("the copy is promoted", mirror::promote);
         runFor(STALE_MS);
         finishWrites();
+    }
+
+    /** Deletes all records at the source once they are copied, and returns whether the copy has any left. */
+    boolean outlivesItsSource(boolean isProtected) {
+        begin();
+        runFor(STALE_MS);
+        settle();
+        second.cluster.controller.commit(List.of(Events.config(ConfigResourceType.TOPIC, MirrorSite.TOPIC,
+                Map.of("deletion.protection.enable", "" + isProtected))));
+        runFor(STALE_MS);
+        first.ifLeading(first.metadata(0).leader(), 0,
+                leader -> leader.deleteRecords(leader.log().highWatermark(), STALE_MS, (_, _) -> {}));
+        runFor(STALE_MS);
+        PartitionLog copy = Objects.requireNonNull(second.leaderLog(0));
+        return copy.logStartOffset() < copy.logEndOffset();
     }
 
     private void begin() {

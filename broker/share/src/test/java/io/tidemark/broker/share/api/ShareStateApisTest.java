@@ -3,11 +3,13 @@ package io.tidemark.broker.share.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.share.state.RequestOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
@@ -41,12 +43,13 @@ class ShareStateApisTest {
     private static final int PARTITIONS = 3;
     private static final Uuid UNKNOWN = new Uuid(9, 9);
 
+    private final TestShares shares = new TestShares();
     private TestBroker broker;
     private Uuid topic;
 
     @BeforeEach
     void start(@TempDir Path root) throws Exception {
-        broker = new TestBroker(root, new TestShares());
+        broker = new TestBroker(root, shares);
         topic = broker.topic("orders", PARTITIONS);
         broker.topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME, 2);
     }
@@ -218,5 +221,20 @@ class ShareStateApisTest {
         assertThat(read(List.of(0, 0, 0, 0), 0)).extracting(each -> Errors.forCode(each.errorCode()))
                 .containsExactly(Errors.NONE, Errors.NONE, Errors.COORDINATOR_NOT_AVAILABLE,
                         Errors.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    /** A nearly full budget has the deleted topics among these purged. */
+    @Test
+    void aTopicCountsAsStoredWhileItHasAState() throws Exception {
+        assertThat(initialize(topic, 0, 1, 0)).isEqualTo(Errors.NONE);
+        assertThat(storedTopics()).containsExactly(topic);
+        assertThat(delete(topic, 0)).isEqualTo(Errors.NONE);
+        assertThat(storedTopics()).isEmpty();
+    }
+
+    private List<Uuid> storedTopics() {
+        CompletableFuture<List<Uuid>> found = new CompletableFuture<>();
+        shares.coordinators().storedTopics(ids -> found.complete(ids.toList()));
+        return found.join();
     }
 }

@@ -263,6 +263,17 @@ class ChangeMirrorTest {
     }
 
     @Test
+    void aProtectedCopyIsNotTruncatedAndKeepsItsRetentionButMayBeginLater() {
+        image = image.replay(Events.featureLevel("metadata.version", 4)).replay(
+                Events.config(ConfigResourceType.TOPIC, "a", Map.of("deletion.protection.enable", "true")));
+        refuse(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setTruncationOffset(0))), "is protected");
+        assertThat(accept(apply(source("a", 2).addConfigs(config("retention.ms", "5"))))).asString()
+                .contains("is protected");
+        assertThat(image.configs().of(ConfigResource.topic("a")).values()).doesNotContainKey("retention.ms");
+        assertThat(accept(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setBaseOffset(9))))).isEmpty();
+    }
+
+    @Test
     void aPromotionIsAtomicAndWaitsForTruncations() {
         accept(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setTruncationOffset(0))));
         assertThat(epochs("a")).containsExactly(ERA_1 + 1, ERA_1);

@@ -144,7 +144,7 @@ final class KeptReplicas {
         // Clients must not wait for an earlier round to see the deletion.
         if (!changed.isEmpty() && !running.ids().isEmpty())
             shards.forEach(
-                    each -> each.shard().execute(() -> each.closeAll(id -> changed.contains(id.topicId()))));
+                    each -> each.shard().execute(() -> each.lifecycle().closeAll(id -> changed.contains(id.topicId()))));
     }
 
     private static boolean hasChanged(Uuid id, DeletionsImage before, DeletionsImage after) {
@@ -193,7 +193,7 @@ final class KeptReplicas {
 
     private static void close(ShardReplicas on, Predicate<TopicIdPartition> which, long pauseMs,
             Countdown open) {
-        if (on.closeAll(which))
+        if (on.lifecycle().closeAll(which))
             open.countDown();
         else
             on.shard().schedule(pauseMs, () -> close(on, which, Math.min(2 * pauseMs, MAX_PAUSE_MS), open));

@@ -35,7 +35,7 @@ record PlacementUpdates(int brokerId, ShardPlacement placement, List<ShardReplic
     private void remove(TopicPartition partition) {
         ShardReplicas owner = shards.get(placement.shardOf(partition));
         Runnable free = placement.remove(partition);
-        owner.shard().execute(() -> owner.whenReleased(partition, free));
+        owner.shard().execute(() -> owner.lifecycle().whenReleased(partition, free));
     }
 
     private void addGained(TopicDelta topic) {

@@ -402,7 +402,7 @@ public final class ReplicaHost {
 
     private void unassign(TopicIdPartition gone) {
         ShardReplicas on = of(gone.topicPartition());
-        on.assignments().addRemoval(gone, () -> on.unassign(gone));
+        on.assignments().addRemoval(gone, () -> on.lifecycle().unassign(gone));
     }
 
     /** Logs a warning for each log that belongs to no partition of this broker. They are not deleted. */
@@ -463,7 +463,7 @@ public final class ReplicaHost {
         if (kept != null)
             kept.stop(running::countDown);
         for (ShardReplicas each : shards)
-            each.shard().execute(() -> each.stop(running::countDown));
+            each.shard().execute(() -> each.lifecycle().stop(running::countDown));
     }
 
     private void checkpoint() {

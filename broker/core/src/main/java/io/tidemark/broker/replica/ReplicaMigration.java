@@ -42,7 +42,7 @@ public final class ReplicaMigration {
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.DRAINING);
 
     /** Written by the source before the phase becomes DEPARTED, and taken by the target. */
-    private ShardReplicas.@Nullable MigratingReplica inTransit;
+    private ReplicaLifecycle.@Nullable MigratingReplica inTransit;
 
     /** @param placeOnTarget changes the placement; may run twice, on any thread */
     ReplicaMigration(TopicIdPartition partition, ShardReplicas source, ShardReplicas target,
@@ -102,24 +102,24 @@ public final class ReplicaMigration {
     }
 
     private void depart(Partition replica) {
-        ShardReplicas.MigratingReplica detached = source.detach(replica);
+        ReplicaLifecycle.MigratingReplica detached = source.lifecycle().detach(replica);
         inTransit = detached;
         if (detached != null && phase.compareAndSet(Phase.DRAINING, Phase.DEPARTED)) {
             target.shard().execute(this::arrive);
             return;
         }
         if (detached != null)
-            source.attach(detached);
+            source.lifecycle().attach(detached);
         writes.releaseOn(source);
     }
 
     private void arrive() {
-        ShardReplicas.MigratingReplica replica = inTransit;
+        ReplicaLifecycle.MigratingReplica replica = inTransit;
         if (replica == null)
             return;
         inTransit = null;
         placeOnTarget.run();
-        target.attach(replica);
+        target.lifecycle().attach(replica);
         writes.releaseOn(target);
         LOG.info("Migrated {} from {} to {} in {} ms", partition.topicPartition(), source.shard(),
                 target.shard(), elapsedMs());

@@ -93,7 +93,7 @@ class ShardReplicasTest {
     private void assign(TopicIdPartition partition) {
         PartitionRegistration registration = new PartitionRegistration(SELF, 1, 1, BrokerIds.of(SELF),
                 BrokerIds.of(SELF));
-        shard.run(() -> replicas.assign(
+        shard.run(() -> replicas.lifecycle().assign(
                 new AssignedPartition(partition, partition.topic(), registration, LogConfig.DEFAULT, 1, Throttled.NONE)));
     }
 
@@ -107,7 +107,7 @@ class ShardReplicasTest {
 
     private AtomicBoolean stop() {
         AtomicBoolean isReleased = new AtomicBoolean();
-        shard.run(() -> replicas.stop(() -> isReleased.set(true)));
+        shard.run(() -> replicas.lifecycle().stop(() -> isReleased.set(true)));
         return isReleased;
     }
 
@@ -117,7 +117,7 @@ class ShardReplicasTest {
         passMs(1_000);
         assertThat(find(EARLIER)).isInstanceOf(Hosted.class);
         disk.faults().failNext(DiskOperation.RENAME, A.resolve("t-0"));
-        shard.run(() -> replicas.unassign(EARLIER));
+        shard.run(() -> replicas.lifecycle().unassign(EARLIER));
         assign(LATER);
         passMs(1_000);
         assertThat(find(LATER)).isInstanceOf(Hosted.class);
@@ -141,7 +141,7 @@ class ShardReplicasTest {
     void theLogOfADeletedTopicIsNotKept(int openMs) throws IOException {
         assign(EARLIER);
         passMs(openMs);
-        shard.run(() -> replicas.unassign(EARLIER));
+        shard.run(() -> replicas.lifecycle().unassign(EARLIER));
         assign(LATER);
         passMs(1_000);
         assertThat(find(LATER)).isInstanceOf(Hosted.class);
@@ -178,7 +178,7 @@ class ShardReplicasTest {
         passMs(10_000);
         store.checkpoint();
         long before = disk.operationCount();
-        shard.run(() -> partitions.forEach(replicas::unassign));
+        shard.run(() -> partitions.forEach(replicas.lifecycle()::unassign));
         passMs(100_000);
         assertThat((disk.operationCount() - before) / partitions.size())
                 .as("a rename, a sync and four deletions").isEqualTo(6);
@@ -201,7 +201,7 @@ class ShardReplicasTest {
     void stopWaitsForLogsThatAreBeingDeletedAndOpensNoOther() {
         assign(EARLIER);
         passMs(1_000);
-        shard.run(() -> replicas.unassign(EARLIER));
+        shard.run(() -> replicas.lifecycle().unassign(EARLIER));
         assign(LATER);
         AtomicBoolean isReleased = stop();
         assertThat(isReleased).isFalse();

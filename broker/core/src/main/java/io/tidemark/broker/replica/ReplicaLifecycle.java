@@ -1,0 +1,337 @@
+package io.tidemark.broker.replica;
+
+import io.tidemark.common.port.Countdown;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.directory.LogDirectory;
+import io.tidemark.replication.directory.LogRemoval;
+import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.partition.DetachedReplica;
+import io.tidemark.replication.partition.LeaderTiering;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaContext;
+import io.tidemark.replication.repair.ScrubRun;
+import io.tidemark.replication.shard.ShardPartitions;
+import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.traffic.ShardTraffic;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the replicas of one shard through their {@linkplain ReplicaSlot states}. Metadata changes that arrive while a
+ * replica is being opened or deleted are applied afterwards. Owned by the shard.
+ */
+final class ReplicaLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
+
+    private final Shard shard;
+    private final ReplicaContext context;
+    private final ReplicaStorage storage;
+    private final ShardPartitions periodic;
+    private final Map<TopicPartition, ReplicaSlot> slots = new HashMap<>();
+    /** What to run when a partition's slot is removed. */
+    private final Map<TopicPartition, Runnable> onRelease = new HashMap<>();
+    private final Map<String, LeadershipListener> watches = new HashMap<>();
+
+    /** Counts the logs that are still in use after {@link #stop}; null before. */
+    private @Nullable Countdown stopping;
+
+    ReplicaLifecycle(ReplicaContext context, ReplicaStorage storage, ShardPartitions periodic) {
+        this.shard = context.shard();
+        this.context = context;
+        this.storage = storage;
+        this.periodic = periodic;
+    }
+
+    /** As {@link ShardReplicas#addLeadershipListener}. */
+    void addLeadershipListener(String topic, LeadershipListener leadershipListener) {
+        if (watches.put(topic, leadershipListener) != null)
+            throw new IllegalStateException(topic + " is already being watched");
+    }
+
+    @Nullable
+    ReplicaSlot slot(TopicPartition partition) {
+        return slots.get(partition);
+    }
+
+    Collection<ReplicaSlot> slots() {
+        return Collections.unmodifiableCollection(slots.values());
+    }
+
+    // ---- metadata
+
+    /** Applies the current metadata of a partition that this broker holds. */
+    void assign(AssignedPartition assignedPartition) {
+        shard.requireOwner(this);
+        if (stopping != null)
+            return;
+        TopicPartition key = assignedPartition.partition().topicPartition();
+        ReplicaSlot slot = slots.get(key);
+        switch (slot) {
+            case null -> open(assignedPartition);
+            case ReplicaSlot.Opening opening -> slots.put(key, opening.with(assignedPartition));
+            case ReplicaSlot.Open open -> assign(open, assignedPartition);
+            case ReplicaSlot.Failed failed -> {
+                if (!isSame(failed.partition(), assignedPartition))
+                    open(assignedPartition);
+            }
+            case ReplicaSlot.Deleting deleting ->
+                slots.put(key, new ReplicaSlot.Deleting(deleting.partition(), assignedPartition));
+        }
+    }
+
+    private static boolean isSame(TopicIdPartition known, AssignedPartition assignedPartition) {
+        return known.topicId().equals(assignedPartition.partition().topicId());
+    }
+
+    private void assign(ReplicaSlot.Open open, AssignedPartition assignedPartition) {
+        TopicPartition key = assignedPartition.partition().topicPartition();
+        if (!isSame(open.newest().partition(), assignedPartition)) {
+            abandon(open.partition());
+            slots.put(key, new ReplicaSlot.Deleting(open.newest().partition(), assignedPartition));
+            return;
+        }
+        AssignedPartition before = open.newest();
+        slots.put(key, new ReplicaSlot.Open(open.partition(), assignedPartition));
+        if (!before.config().equals(assignedPartition.config())
+                || before.minInsyncReplicas() != assignedPartition.minInsyncReplicas())
+            open.partition().reconfigure(assignedPartition.config(), assignedPartition.minInsyncReplicas());
+        if (!before.throttled().equals(assignedPartition.throttled()))
+            open.partition().throttle(assignedPartition.throttled());
+        open.partition().assign(assignedPartition.registration());
+    }
+
+    /**
+     * Stops some replicas, and leaves their logs in the store.
+     *
+     * @return whether all of them are released; otherwise the caller asks again
+     */
+    boolean closeAll(Predicate<TopicIdPartition> which) {
+        shard.requireOwner(this);
+        if (stopping != null)
+            return false;
+        List<ReplicaSlot> found = slots.values().stream().filter(slot -> isAny(slot, which)).toList();
+        for (ReplicaSlot slot : found) {
+            if (slot instanceof ReplicaSlot.Open(Partition partition, _)) {
+                abandon(partition);
+                slots.put(partition.id().topicPartition(), new ReplicaSlot.Deleting(partition.id(), null));
+            } else if (slot instanceof ReplicaSlot.Failed(TopicIdPartition partition)) {
+                release(partition.topicPartition());
+            }
+        }
+        return found.isEmpty();
+    }
+
+    private static boolean isAny(ReplicaSlot slot, Predicate<TopicIdPartition> which) {
+        return switch (slot) {
+            case ReplicaSlot.Opening opening -> which.test(opening.newest().partition());
+            case ReplicaSlot.Open open -> which.test(open.partition().id());
+            case ReplicaSlot.Failed failed -> which.test(failed.partition());
+            case ReplicaSlot.Deleting(var partition, var next) ->
+                which.test(partition) || (next != null && which.test(next.partition()));
+        };
+    }
+
+    /** Deletes a replica, because this broker no longer holds the partition or the topic was deleted. */
+    void unassign(TopicIdPartition gone) {
+        unassign(gone, false);
+    }
+
+    void unassign(TopicIdPartition gone, boolean delaysFiles) {
+        shard.requireOwner(this);
+        if (stopping != null)
+            return;
+        TopicPartition key = gone.topicPartition();
+        ReplicaSlot slot = slots.get(key);
+        switch (slot) {
+            case null -> {
+                // It was never here.
+            }
+            case ReplicaSlot.Opening opening -> slots.put(key, opening.without(gone));
+            case ReplicaSlot.Open open -> {
+                if (isSame(gone, open.newest())) {
+                    delete(open.partition(), delaysFiles ? open.newest().config().fileDeleteDelayMs() : 0);
+                    slots.put(key, new ReplicaSlot.Deleting(gone, null));
+                }
+            }
+            case ReplicaSlot.Failed _ -> release(key);
+            case ReplicaSlot.Deleting deleting -> {
+                AssignedPartition next = deleting.next();
+                if (next != null && isSame(gone, next))
+                    slots.put(key, new ReplicaSlot.Deleting(deleting.partition(), null));
+            }
+        }
+    }
+
+    // ---- opening
+
+    private void open(AssignedPartition assignedPartition) {
+        TopicIdPartition partition = assignedPartition.partition();
+        slots.put(partition.topicPartition(), new ReplicaSlot.Opening(assignedPartition, Set.of()));
+        storage.open(partition, (log, directory) -> opened(partition, log, directory),
+ why -> notOpened(partition, why));
+    }
+
+    private void opened(TopicIdPartition partition, PartitionLog log, LogDirectory directory) {
+        if (!(slots.get(partition.topicPartition()) instanceof ReplicaSlot.Opening(var newest, var unassigned)))
+            throw new IllegalStateException(partition + " was never opened");
+        if (stopping != null) {
+            stopping.countDown();
+            return;
+        }
+        log.reconfigure(newest.config());
+        Partition open = new Partition(context, partition, newest.originalName(), log, directory, newest.minInsyncReplicas());
+        boolean isDeleted = unassigned.contains(partition);
+        if (isDeleted || !isSame(partition, newest)) {
+            if (isDeleted)
+                delete(open, 0);
+            else
+                abandon(open);
+            slots.put(partition.topicPartition(),
+                    new ReplicaSlot.Deleting(partition, unassigned.contains(newest.partition()) ? null : newest));
+            return;
+        }
+        serve(open, newest);
+    }
+
+    private void serve(Partition open, AssignedPartition newest) {
+        TopicIdPartition partition = newest.partition();
+        slots.put(partition.topicPartition(), new ReplicaSlot.Open(open, newest));
+        LeadershipListener leadershipListener = watches.get(partition.topic());
+        if (leadershipListener != null) {
+            open.onLeadershipChange(() -> leadershipListener.changed(open));
+            open.departure().pin();
+        }
+        periodic.add(open);
+        open.throttle(newest.throttled());
+        open.assign(newest.registration());
+        storage.resumeMove(open);
+    }
+
+    private void notOpened(TopicIdPartition partition, LogOfflineException why) {
+        LOG.error("Failed to open {}: {}", partition, why.getMessage());
+        slots.put(partition.topicPartition(), new ReplicaSlot.Failed(partition));
+        if (stopping != null)
+            stopping.countDown();
+    }
+
+    // ---- migrating between shards
+
+    /** A replica between two shards. */
+    record MigratingReplica(DetachedReplica state, AssignedPartition newest) {}
+
+    /** Takes out a replica that is ready to depart. Returns null, and keeps it, if its disk fails meanwhile. */
+    @Nullable
+    MigratingReplica detach(Partition partition) {
+        DetachedReplica state = partition.detach();
+        if (state == null)
+            return null;
+        periodic.remove(partition.id());
+        ReplicaSlot.Open slot = (ReplicaSlot.Open) Objects.requireNonNull(slots.remove(partition.id().topicPartition()));
+        return new MigratingReplica(state, slot.newest());
+    }
+
+    /** Serves a detached replica, which the placement must have on this shard by now. */
+    void attach(MigratingReplica replica) {
+        shard.requireOwner(this);
+        if (stopping != null)
+            return;
+        TopicIdPartition id = replica.newest().partition();
+        PartitionLog log = replica.state().log();
+        try {
+            storage.takeOver(id.topicPartition(), log);
+        } catch (LogOfflineException e) {
+            notOpened(id, e);
+            return;
+        }
+        Partition partition = new Partition(context, id, replica.newest().originalName(), log, replica.state().directory(),
+                replica.newest().minInsyncReplicas());
+        partition.continueFrom(replica.state());
+        serve(partition, replica.newest());
+    }
+
+    // ---- deleting
+
+    private void delete(Partition partition, long delayMs) {
+        periodic.remove(partition.id());
+        TopicPartition key = partition.id().topicPartition();
+        partition.remove(() -> storage.delete(key, delayMs, () -> deleted(key)));
+    }
+
+    /**
+     * Stops a replica whose name another topic has taken, though this broker has not seen its deletion. The log stays,
+     * and becomes a stray when the other topic's is created.
+     */
+    private void abandon(Partition partition) {
+        periodic.remove(partition.id());
+        partition.removeKeepingLog(() -> shard.execute(() -> deleted(partition.id().topicPartition())));
+    }
+
+    private void deleted(TopicPartition key) {
+        if (stopping == null && slots.get(key) instanceof ReplicaSlot.Deleting(_, AssignedPartition next)
+                && next != null)
+            open(next);
+        else
+            release(key);
+        if (stopping != null)
+            stopping.countDown();
+    }
+
+    /** Runs a task once this shard has no replica of that name, in any state. Replaces an earlier such task. */
+    void whenReleased(TopicPartition key, Runnable task) {
+        if (slots.containsKey(key))
+            onRelease.put(key, task);
+        else
+            task.run();
+    }
+
+    private void release(TopicPartition key) {
+        slots.remove(key);
+        Runnable task = onRelease.remove(key);
+        if (task != null)
+            task.run();
+    }
+
+    // ---- stopping
+
+    /**
+     * Stops all partitions; later assignments are ignored.
+     *
+     * @param whenReleased runs once nothing uses their logs any more
+     */
+    void stop(Runnable whenReleased) {
+        shard.requireOwner(this);
+        periodic.stop();
+        Countdown running = new Countdown(slots.size() + 1, whenReleased);
+        stopping = running;
+        for (ReplicaSlot slot : slots.values()) {
+            // The logs that are being opened or deleted are counted when their I/O thread is done.
+            if (slot instanceof ReplicaSlot.Open open)
+                open.partition().stop(running::countDown);
+            else if (slot instanceof ReplicaSlot.Failed)
+                running.countDown();
+        }
+        running.countDown();
+    }
+
+    @Override
+    public String toString() {
+        return "the partitions of " + shard;
+    }
+}

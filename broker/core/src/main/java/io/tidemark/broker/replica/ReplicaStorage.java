@@ -1,0 +1,120 @@
+package io.tidemark.broker.replica;
+
+import io.tidemark.common.port.Countdown;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.directory.LogDirectory;
+import io.tidemark.replication.directory.LogRemoval;
+import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.partition.DetachedReplica;
+import io.tidemark.replication.partition.LeaderTiering;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaContext;
+import io.tidemark.replication.repair.ScrubRun;
+import io.tidemark.replication.shard.ShardPartitions;
+import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.traffic.ShardTraffic;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens, moves and deletes the logs of one shard's replicas. The work runs on I/O threads, the callbacks on the shard. */
+final class ReplicaStorage {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaStorage.class);
+
+    private final ReplicaContext context;
+    private final LogStore store;
+    private final LogQueues queues;
+    private final BackgroundCopyThrottle moves;
+    private final PreferredDirectories preferred;
+    private final PacedExecutor openedLogs;
+
+    ReplicaStorage(ReplicaContext context, LogStore store, LogQueues queues, BackgroundCopyThrottle moves,
+            PreferredDirectories preferred) {
+        this.context = context;
+        this.store = store;
+        this.queues = queues;
+        this.moves = moves;
+        this.preferred = preferred;
+        this.openedLogs = new PacedExecutor(context.shard());
+    }
+
+    /** Opens a log, and creates it if necessary. */
+    void open(TopicIdPartition partition, BiConsumer<PartitionLog, LogDirectory> opened,
+            Consumer<LogOfflineException> failed) {
+        TopicPartition key = partition.topicPartition();
+        LogDirectory preferredDirectory = preferred.take(key);
+        var wanted = new LogStore.NewLog(key, partition.topicId(), preferredDirectory);
+        context.onIo(queues.openings().add(wanted, () -> {
+            try {
+                PartitionLog log = store.create(key, partition.topicId(), preferredDirectory);
+                LogDirectory directory = Objects.requireNonNull(store.directoryOf(key));
+                openedLogs.execute(() -> opened.accept(log, directory));
+            } catch (LogOfflineException e) {
+                context.shard().execute(() -> failed.accept(e));
+            }
+        }));
+    }
+
+    /** Makes this shard the owner of a log that another shard has given up. */
+    void takeOver(TopicPartition partition, PartitionLog log) {
+        log.transferTo(store.ownerOf(partition));
+    }
+
+    /** Deletes a retired log, and runs a task once its name is free. */
+    void delete(TopicPartition key, long delayMs, Runnable deleted) {
+        context.onIo(queues.deletions().add(key, () -> deleteLog(key, delayMs, deleted)));
+    }
+
+    /** Runs on an I/O thread. After a failure the log's directory is offline, and the next log uses another one. */
+    private void deleteLog(TopicPartition key, long delayMs, Runnable deleted) {
+        try {
+            LogRemoval removal;
+            try {
+                removal = store.delete(key, delayMs);
+            } finally {
+                context.shard().execute(deleted);
+            }
+            if (removal != null)
+                removal.remove();
+        } catch (IOException e) {
+            LOG.warn("Failed to delete the log of {}: {}", key, e.toString());
+        }
+    }
+
+    // ---- moving between log directories
+
+    Errors moveTo(Partition partition, LogDirectory target) {
+        if (partition.isOffline() || partition.log().isOffline())
+            return Errors.KAFKA_STORAGE_ERROR;
+        partition.moveTo(store, moves, target);
+        return Errors.NONE;
+    }
+
+    Errors remember(TopicPartition partition, LogDirectory target) {
+        preferred.put(partition, target);
+        return Errors.NOT_LEADER_OR_FOLLOWER;
+    }
+
+    /** Begins a move again that an earlier process has not finished. */
+    void resumeMove(Partition partition) {
+        LogDirectory unfinished = store.moves().unfinished(partition.id().topicPartition());
+        if (unfinished != null)
+            partition.moveTo(store, moves, unfinished);
+    }
+}

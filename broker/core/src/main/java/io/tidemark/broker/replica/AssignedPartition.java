@@ -15,5 +15,6 @@ import org.apache.kafka.common.TopicIdPartition;
  * @param minInsyncReplicas {@code min.insync.replicas}, at least 1
  * @param throttled whether its replication is throttled
  */
-record AssignedPartition(TopicIdPartition partition, String originalName, PartitionRegistration registration, LogConfig config,
+record AssignedPartition(TopicIdPartition partition, String originalName, PartitionRegistration registration,
+        LogConfig config,
         int minInsyncReplicas, Throttled throttled) {}

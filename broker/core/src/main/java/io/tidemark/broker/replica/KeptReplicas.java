@@ -144,7 +144,8 @@ final class KeptReplicas {
         // Clients must not wait for an earlier round to see the deletion.
         if (!changed.isEmpty() && !running.ids().isEmpty())
             shards.forEach(
-                    each -> each.shard().execute(() -> each.lifecycle().closeAll(id -> changed.contains(id.topicId()))));
+                    each -> each.shard()
+                            .execute(() -> each.lifecycle().closeAll(id -> changed.contains(id.topicId()))));
     }
 
     private static boolean hasChanged(Uuid id, DeletionsImage before, DeletionsImage after) {

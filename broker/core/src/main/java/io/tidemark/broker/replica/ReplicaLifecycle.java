@@ -3,24 +3,15 @@ package io.tidemark.broker.replica;
 import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogDirectory;
-import io.tidemark.replication.directory.LogRemoval;
-import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.DetachedReplica;
-import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
-import io.tidemark.replication.repair.ScrubRun;
 import io.tidemark.replication.shard.ShardPartitions;
-import io.tidemark.replication.throttle.BackgroundCopyThrottle;
-import io.tidemark.replication.traffic.ShardTraffic;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +19,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -185,18 +175,20 @@ final class ReplicaLifecycle {
         TopicIdPartition partition = assignedPartition.partition();
         slots.put(partition.topicPartition(), new ReplicaSlot.Opening(assignedPartition, Set.of()));
         storage.open(partition, (log, directory) -> opened(partition, log, directory),
- why -> notOpened(partition, why));
+                why -> notOpened(partition, why));
     }
 
     private void opened(TopicIdPartition partition, PartitionLog log, LogDirectory directory) {
-        if (!(slots.get(partition.topicPartition()) instanceof ReplicaSlot.Opening(var newest, var unassigned)))
+        if (!(slots
+                .get(partition.topicPartition()) instanceof ReplicaSlot.Opening(var newest, var unassigned)))
             throw new IllegalStateException(partition + " was never opened");
         if (stopping != null) {
             stopping.countDown();
             return;
         }
         log.reconfigure(newest.config());
-        Partition open = new Partition(context, partition, newest.originalName(), log, directory, newest.minInsyncReplicas());
+        Partition open = new Partition(context, partition, newest.originalName(), log, directory,
+                newest.minInsyncReplicas());
         boolean isDeleted = unassigned.contains(partition);
         if (isDeleted || !isSame(partition, newest)) {
             if (isDeleted)
@@ -204,7 +196,8 @@ final class ReplicaLifecycle {
             else
                 abandon(open);
             slots.put(partition.topicPartition(),
-                    new ReplicaSlot.Deleting(partition, unassigned.contains(newest.partition()) ? null : newest));
+                    new ReplicaSlot.Deleting(partition,
+                            unassigned.contains(newest.partition()) ? null : newest));
             return;
         }
         serve(open, newest);
@@ -243,7 +236,8 @@ final class ReplicaLifecycle {
         if (state == null)
             return null;
         periodic.remove(partition.id());
-        ReplicaSlot.Open slot = (ReplicaSlot.Open) Objects.requireNonNull(slots.remove(partition.id().topicPartition()));
+        ReplicaSlot.Open slot = (ReplicaSlot.Open) Objects
+                .requireNonNull(slots.remove(partition.id().topicPartition()));
         return new MigratingReplica(state, slot.newest());
     }
 
@@ -260,7 +254,8 @@ final class ReplicaLifecycle {
             notOpened(id, e);
             return;
         }
-        Partition partition = new Partition(context, id, replica.newest().originalName(), log, replica.state().directory(),
+        Partition partition = new Partition(context, id, replica.newest().originalName(), log,
+                replica.state().directory(),
                 replica.newest().minInsyncReplicas());
         partition.continueFrom(replica.state());
         serve(partition, replica.newest());

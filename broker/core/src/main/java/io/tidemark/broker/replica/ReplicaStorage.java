@@ -1,35 +1,20 @@
 package io.tidemark.broker.replica;
 
-import io.tidemark.common.port.Countdown;
-import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogRemoval;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
-import io.tidemark.replication.partition.DetachedReplica;
-import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
-import io.tidemark.replication.repair.ScrubRun;
-import io.tidemark.replication.shard.ShardPartitions;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
-import io.tidemark.replication.traffic.ShardTraffic;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

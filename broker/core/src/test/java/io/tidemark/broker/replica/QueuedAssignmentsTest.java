@@ -56,7 +56,8 @@ class QueuedAssignmentsTest {
 
     private void assign(TopicIdPartition partition, int epoch) {
         BrokerIds one = BrokerIds.of(1);
-        assignments.add(new AssignedPartition(partition, partition.topic(), new PartitionRegistration(1, epoch, epoch, one, one),
+        assignments.add(new AssignedPartition(partition, partition.topic(),
+                new PartitionRegistration(1, epoch, epoch, one, one),
                 LogConfig.DEFAULT, 1, Throttled.NONE));
     }
 

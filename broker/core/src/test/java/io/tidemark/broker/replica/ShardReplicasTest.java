@@ -94,7 +94,8 @@ class ShardReplicasTest {
         PartitionRegistration registration = new PartitionRegistration(SELF, 1, 1, BrokerIds.of(SELF),
                 BrokerIds.of(SELF));
         shard.run(() -> replicas.lifecycle().assign(
-                new AssignedPartition(partition, partition.topic(), registration, LogConfig.DEFAULT, 1, Throttled.NONE)));
+                new AssignedPartition(partition, partition.topic(), registration, LogConfig.DEFAULT, 1,
+                        Throttled.NONE)));
     }
 
     private PartitionLookup find(TopicIdPartition partition) {

@@ -87,8 +87,8 @@ final class MirrorRequests {
     static Optional<Refusal> refuse(ClusterImage image, MirrorRequest request) {
         if (request.hasChange() || request.hasCheck())
             return MirrorRules.refuseLevel(image).or(() -> request.hasCheck()
-                    ? MirrorRules.refuseCheck(request.getCheck()) 
-: refuseChange(request.getChange()).or(() -> refuseDiscard(image, request.getChange())));
+                    ? MirrorRules.refuseCheck(request.getCheck())
+                    : refuseChange(request.getChange()).or(() -> refuseDiscard(image, request.getChange())));
         boolean isOfAll = request.hasDescribe() && request.getName().isEmpty();
         return isOfAll || image.mirrors().mirror(request.getName()) != null ? Optional.empty()
                 : Optional.of(MirrorRules.unknown(request.getName()));
@@ -113,8 +113,10 @@ final class MirrorRequests {
     /** The controller cannot refuse a later base offset, since it is also how a leader begins an empty copy. */
     private static Optional<Refusal> refuseDiscard(ClusterImage image, MirrorChange change) {
         return change.getAdjust().getPartitionsList().stream().filter(CopyAdjustment::hasBounds)
-                .map(each -> image.topics().topic(UuidValues.toUuid(each.getTopicId()))).filter(Objects::nonNull)
-                .flatMap(topic -> DeletionProtection.refuseDeletion(image, topic.name()).stream()).findFirst();
+                .map(each -> image.topics().topic(UuidValues.toUuid(each.getTopicId())))
+                .filter(Objects::nonNull)
+                .flatMap(topic -> DeletionProtection.refuseDeletion(image, topic.name()).stream())
+                .findFirst();
     }
 
     private void serve(MirrorRequest request, Consumer<MirrorResponse> done) {

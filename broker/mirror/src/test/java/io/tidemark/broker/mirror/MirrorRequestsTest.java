@@ -50,7 +50,8 @@ class MirrorRequestsTest {
                 .getBoundsBuilder().setBaseOffset(9).setLogStartOffset(9);
         assertThat(MirrorRequests.refuse(image, request.build())).isEmpty();
         image = image.replay(
-                Events.config(ConfigResourceType.TOPIC, "orders", Map.of("deletion.protection.enable", "true")));
+                Events.config(ConfigResourceType.TOPIC, "orders",
+                        Map.of("deletion.protection.enable", "true")));
         assertThat(MirrorRequests.refuse(image, request.build())).map(Refusal::error)
                 .contains(Errors.POLICY_VIOLATION);
     }

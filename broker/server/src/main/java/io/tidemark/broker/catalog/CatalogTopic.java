@@ -30,8 +30,8 @@ import org.apache.kafka.common.internals.Topic;
  * @param effective the values that decide which records are kept and copied, also where they are defaults of the brokers
  */
 public record CatalogTopic(int format, @JsonProperty("name") String originalName,
- @JsonObject.EmptyIfAbsent String renamedTo, String id, String clusterId, int leaderEpoch,
- long metadataOffset,
+        @JsonObject.EmptyIfAbsent String renamedTo, String id, String clusterId, int leaderEpoch,
+        long metadataOffset,
         int partitions, int replicationFactor, Map<String, String> configs, Map<String, String> effective) {
     private static final List<ConfigKey<?>> DECISIVE = List.of(TopicKeys.CLEANUP_POLICY,
             TopicKeys.RETENTION_MS,
@@ -54,8 +54,8 @@ public record CatalogTopic(int format, @JsonProperty("name") String originalName
         DECISIVE.forEach(key -> effective.put(key.name(), text(config, key)));
         PartitionImage first = topic.partitions().get(0);
         return new CatalogTopic(JsonObject.FORMAT, topic.originalName(),
- topic.name().equals(topic.originalName()) ? "" : topic.name(),
- topic.id().toString(), image.clusterId(),
+                topic.name().equals(topic.originalName()) ? "" : topic.name(),
+                topic.id().toString(), image.clusterId(),
                 leaderEpochOf(topic), image.endOffset(), topic.partitions().size(),
                 Math.max(1, first.replicas().size() - first.addingReplicas().size()),
                 image.configs().of(ConfigResource.topic(topic.name())).values(), effective);

@@ -31,7 +31,8 @@ final class DeletedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);
 
     /** @param wasVisited whether a pass has looked for its objects */
-    private record Deleted(String name, String originalName, Uuid id, int partitions, int leaderEpoch, boolean wasVisited) {}
+    private record Deleted(String name, String originalName, Uuid id, int partitions, int leaderEpoch,
+            boolean wasVisited) {}
 
     private final Catalog catalog;
     private final StoreWriter writer;
@@ -71,7 +72,8 @@ final class DeletedTopics {
             if (isDone)
                 count.decrementAndGet();
             else
-                waiting.add(new Deleted(topic.name, topic.originalName, topic.id, topic.partitions, topic.leaderEpoch, true));
+                waiting.add(new Deleted(topic.name, topic.originalName, topic.id, topic.partitions,
+                        topic.leaderEpoch, true));
         }
     }
 

@@ -155,8 +155,10 @@ public final class DeletedTopicService implements BrokerService {
             response.addTopicsBuilder().setTopic(each.name()).setTopicId(UuidValues.of(each.id()))
                     .setPartitions(each.topic().partitions().size()).setDeletedAtMs(each.deletedAtMs())
                     .addAllBrokers(each.brokers()).setNameTaken(image.topics().topic(each.name()) != null)
-                    .setEndangered(copies.dependsOn(each, leaving)).addAllDrainedBrokers(copies.drainedBrokers(each));
-        long endangered = response.getTopicsList().stream().filter(DeletedTopicDescription::getEndangered).count();
+                    .setEndangered(copies.dependsOn(each, leaving))
+                    .addAllDrainedBrokers(copies.drainedBrokers(each));
+        long endangered = response.getTopicsList().stream().filter(DeletedTopicDescription::getEndangered)
+                .count();
         return response.setEndangeredTopics((int) endangered).build();
     }
 

@@ -32,7 +32,8 @@ final class KeptCopies {
 
     /** Returns the brokers of a topic that should not have replicas any more. */
     List<Integer> drainedBrokers(KeptTopic topic) {
-        return topic.brokers().stream().filter(id -> cordoned.contains(id) || !registered.contains(id)).toList();
+        return topic.brokers().stream().filter(id -> cordoned.contains(id) || !registered.contains(id))
+                .toList();
     }
 
     /**
@@ -54,12 +55,16 @@ final class KeptCopies {
     /** Returns the brokers that are known to have all records, or else those that may have, or else those with any. */
     private Set<Integer> bestCopies(KeptTopic topic, PartitionImage partition) {
         Set<Integer> present = new HashSet<>(partition.replicas().toList());
-        present.removeIf(id -> !registered.contains(id) || partition.directory(id).equals(ReplicaDirectories.LOST));
+        present.removeIf(
+                id -> !registered.contains(id) || partition.directory(id).equals(ReplicaDirectories.LOST));
         List<KeptReplicasSuspected> suspicions = topic.event().getSuspicionsList();
-        suspicions.stream().filter(KeptReplicasSuspected::getLost).forEach(each -> present.remove(each.getBrokerId()));
-        Set<Integer> electable = present.stream().filter(partition::isLeaderCandidate).collect(Collectors.toSet());
+        suspicions.stream().filter(KeptReplicasSuspected::getLost)
+                .forEach(each -> present.remove(each.getBrokerId()));
+        Set<Integer> electable = present.stream().filter(partition::isLeaderCandidate)
+                .collect(Collectors.toSet());
         Set<Integer> complete = new HashSet<>(electable);
-        complete.removeIf(id -> !partition.isr().contains(id) && !partition.eligibleLeaderReplicas().contains(id));
+        complete.removeIf(
+                id -> !partition.isr().contains(id) && !partition.eligibleLeaderReplicas().contains(id));
         suspicions.forEach(each -> complete.remove(each.getBrokerId()));
         return Stream.of(complete, electable).filter(each -> !each.isEmpty()).findFirst().orElse(present);
     }

@@ -64,9 +64,11 @@ class EarlyPurgesTest {
         };
         List<BrokerContext> simulated = new ArrayList<>();
         try (TestBroker broker = new TestBroker(root, it -> {
-            simulated.add(new BrokerContext(it.config(), scheduler.clock(), it.randomness(), shard, shard, images,
-                    it.replicas(), it.readings(), new PurgingController(images), it.topics(), it.authorization(),
-                    it.peers(), budgets));
+            simulated.add(
+                    new BrokerContext(it.config(), scheduler.clock(), it.randomness(), shard, shard, images,
+                            it.replicas(), it.readings(), new PurgingController(images), it.topics(),
+                            it.authorization(),
+                            it.peers(), budgets));
             return List.of();
         })) {
             new EarlyPurges(simulated.getFirst(), broker.store, OsDisk.INSTANCE,

@@ -1,5 +1,7 @@
 package io.tidemark.broker.deleted;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -10,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The deleted topic has replicas on brokers 1 to 4, of which 4 was not in sync. */
 class KeptCopiesTest {
@@ -22,17 +23,20 @@ class KeptCopiesTest {
         for (int id = 1; id <= 4; id++)
             image = image.replay(Events.registered(id, id)).replay(Events.unfenced(id, id));
         image = image.replay(Events.topic(ID, "orders"))
-                .replay(Events.created(Events.partition(ID, 0, 1, 2, 3, 4).clearIsr().addAllIsr(List.of(1, 2, 3))))
+                .replay(Events
+                        .created(Events.partition(ID, 0, 1, 2, 3, 4).clearIsr().addAllIsr(List.of(1, 2, 3))))
                 .replay(Events.topicKept(ID, 1));
     }
 
     private boolean dependsOn(Integer... leaving) {
-        return new KeptCopies(image, NodeConfigs.of()).dependsOn(image.deletions().kept().getFirst(), Set.of(leaving));
+        return new KeptCopies(image, NodeConfigs.of()).dependsOn(image.deletions().kept().getFirst(),
+                Set.of(leaving));
     }
 
     private void suspect(int broker, boolean isLost) {
         image = image.replay(Events.record()
-                .setKeptReplicasSuspected(KeptReplicasSuspected.newBuilder().setBrokerId(broker).setLost(isLost))
+                .setKeptReplicasSuspected(
+                        KeptReplicasSuspected.newBuilder().setBrokerId(broker).setLost(isLost))
                 .build());
     }
 

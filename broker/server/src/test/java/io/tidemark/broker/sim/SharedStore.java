@@ -10,7 +10,6 @@ import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.tier.CacheFiles;
 import io.tidemark.replication.tier.FaultyStore;
-import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.PartitionFolder;
 import io.tidemark.replication.tier.RemoteLocation;
 import io.tidemark.replication.tier.RemoteLog;
@@ -97,7 +96,8 @@ final class SharedStore {
     /** Returns what is stored of a partition, without faults. */
     RemoteLog contentOf(TopicIdPartition partition) {
         try {
-            return PartitionFolder.manifests(objects, new RemoteLocation(partition, partition.topic()).folder()).log();
+            return PartitionFolder
+                    .manifests(objects, new RemoteLocation(partition, partition.topic()).folder()).log();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Parameters;
 
 /** Checks whether nodes can be removed permanently. */
 @Command(name = "can-remove", description = "Exits with 0 if each node is drained or unknown to the cluster, is no voter, "
-        + "and has no last copy of a deleted topic; otherwise with 1, and the reasons.", footer = {"", "Example:",
+        + "and has no last copy of a deleted topic; otherwise with 1, and the reasons.", footer = {"",
+            "Example:",
             "  tidemark brokers can-remove 4 5"})
 final class CanRemoveCommand extends SafetyCommand {
     @Parameters(paramLabel = "N", arity = "1..*", description = "The node.id of each node.")

@@ -78,7 +78,8 @@ public final class BrokerDrain {
         try {
             DeletedTopicsClient.withoutBrokers(client, drained).warning().ifPresent(execution::note);
         } catch (CommandException e) {
-            execution.note(e.getMessage() + "; check 'tidemark brokers can-remove' before you remove a broker");
+            execution.note(
+                    e.getMessage() + "; check 'tidemark brokers can-remove' before you remove a broker");
         }
     }
 

@@ -56,7 +56,8 @@ final class DeleteTopicsCommand extends ConnectingCommand {
         return 0;
     }
 
-    private static TopicDescription existing(ClusterClient clusterClient, String name) throws CommandException {
+    private static TopicDescription existing(ClusterClient clusterClient, String name)
+            throws CommandException {
         try {
             return clusterClient.topic(name, AclOperation.DELETE);
         } catch (CommandException e) {
@@ -64,7 +65,8 @@ final class DeleteTopicsCommand extends ConnectingCommand {
                 throw e;
             String advice = DeletedTopicsClient.open(clusterClient).named(name).isEmpty()
                     ? "; 'tidemark topics list' lists them"
-                    : ": it is deleted already, and still kept; 'tidemark topics purge " + name + "' erases it";
+                    : ": it is deleted already, and still kept; 'tidemark topics purge " + name
+                            + "' erases it";
             throw new CommandException("There is no topic '" + name + "'" + advice, e.getCause());
         }
     }

@@ -38,7 +38,8 @@ final class UndeleteTopicCommand extends ConnectingCommand {
                 throw new CommandException(
                         "Another topic has the name '" + name + "' now. Add --as NEW, or delete that"
                                 + " topic first and add --id " + topic.id());
-            List<String> advice = deleted.undelete(name, topic.id(), newName == null ? name : newName, isDryRun);
+            List<String> advice = deleted.undelete(name, topic.id(), newName == null ? name : newName,
+                    isDryRun);
             out().println((isDryRun ? "Would undelete '" : "Undeleted '") + name
                     + (newName == null ? "" : "' as '" + newName)
                     + "' with " + ConsoleText.count(topic.partitions(), "partition"));

@@ -22,7 +22,7 @@ public record RestoredTopic(Uuid topicId, int leaderEpoch, String originalName) 
     public static final int EPOCH_GAP = 1_000;
 
     private static final Pattern TEXT = Pattern
-.compile("([A-Za-z0-9_-]{22}):([1-9][0-9]{0,8})(?::(.+))?");
+            .compile("([A-Za-z0-9_-]{22}):([1-9][0-9]{0,8})(?::(.+))?");
 
     /** Reads {@code TOPICID:LEADEREPOCH[:NAME]}; returns nothing for another text, or an id that Kafka reserves. */
     public static Optional<RestoredTopic> parse(String text) {

@@ -19,7 +19,6 @@ import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.tier.FolderRepair;
 import io.tidemark.replication.tier.FolderRepair.Plan;
-import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.RemoteLocation;
 import io.tidemark.replication.tier.RemoteLog;
 import java.io.IOException;

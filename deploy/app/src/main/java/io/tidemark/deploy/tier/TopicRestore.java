@@ -4,7 +4,6 @@ import io.tidemark.broker.catalog.CatalogTopic;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.replication.objectstore.ObjectStore;
-import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.PartitionFolder;
 import io.tidemark.replication.tier.RemoteLog;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * A topic to restore, with what the store has of its partitions.
@@ -67,7 +65,7 @@ record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch
         });
         configs.put(RestoredTopic.CONFIG,
                 new RestoredTopic(topic.topicId(), leaderEpoch + RestoredTopic.EPOCH_GAP,
- topic.renamedTo().isEmpty() ? "" : topic.originalName()).toString());
+                        topic.renamedTo().isEmpty() ? "" : topic.originalName()).toString());
         return new NewTopic(topic.name(), topic.partitions(), (short) replicationFactor).configs(configs);
     }
 }

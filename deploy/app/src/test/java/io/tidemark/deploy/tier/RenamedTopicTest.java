@@ -1,5 +1,7 @@
 package io.tidemark.deploy.tier;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.broker.catalog.CatalogTopic;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.port.OsDisk;
@@ -20,19 +22,20 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The topic orders was undeleted as old, and its objects have stayed where they were. */
 class RenamedTopicTest {
     private static final Uuid ID = new Uuid(7, 7);
     private static final String FOLDER = ObjectNames.folderOf("orders", ID) + "0/";
-    private static final CatalogTopic DESCRIBED = new CatalogTopic(1, "orders", "old", ID.toString(), "cluster", 0,
+    private static final CatalogTopic DESCRIBED = new CatalogTopic(1, "orders", "old", ID.toString(),
+            "cluster", 0,
             0, 1, 3, Map.of(), Map.of());
 
     private final ObjectStore store;
 
     RenamedTopicTest(@TempDir Path directory) throws IOException {
-        store = DirectoryStore.open(OsDisk.INSTANCE, directory, SystemClock.INSTANCE, SystemRandomness.INSTANCE);
+        store = DirectoryStore.open(OsDisk.INSTANCE, directory, SystemClock.INSTANCE,
+                SystemRandomness.INSTANCE);
         store.put(FOLDER + "leader-0000000005", Contents.of(ByteBuffer.allocate(1)));
     }
 

@@ -41,11 +41,11 @@ record KeptOffsets(long logStartOffset, long recoveryPoint, long highWatermark, 
             if (text == null)
                 return NONE;
             long[] fields = Arrays.stream(text.replace(CLEAN, "").strip().split(" ", -1))
-.mapToLong(Long::parseLong).toArray();
+                    .mapToLong(Long::parseLong).toArray();
             return fields.length == FIELDS && fields[0] == 0
                     ? new KeptOffsets(fields[1], fields[2], fields[3], fields[4], fields[5],
- text.strip().endsWith(CLEAN))
- : damaged;
+                            text.strip().endsWith(CLEAN))
+                    : damaged;
         } catch (CorruptStateFileException | NumberFormatException e) {
             return damaged;
         }
@@ -53,8 +53,8 @@ record KeptOffsets(long logStartOffset, long recoveryPoint, long highWatermark, 
 
     /** Adds the offsets of a log, which a crash may have left without its checkpoints. */
     KeptOffsets with(PartitionLog log, boolean lacksRecords, boolean isSynced) {
-        return new KeptOffsets(Math.max(logStartOffset, log.logStartOffset()), 
-isSynced ? log.logEndOffset() : log.recoveryPoint(),
+        return new KeptOffsets(Math.max(logStartOffset, log.logStartOffset()),
+                isSynced ? log.logEndOffset() : log.recoveryPoint(),
                 Math.max(highWatermark, log.highWatermark()), Math.max(cleanedUpTo, log.cleanedUpTo()),
                 lacksRecords ? UNREACHABLE : Math.max(endOffset, log.logEndOffset()), isSynced);
     }
@@ -67,7 +67,8 @@ isSynced ? log.logEndOffset() : log.recoveryPoint(),
     void write(Disk disk, Path log) throws IOException {
         file(disk, log)
                 .write(LongStream.of(0, logStartOffset, recoveryPoint, highWatermark, cleanedUpTo, endOffset)
-                        .mapToObj(Long::toString).collect(Collectors.joining(" ", "", isClean ? CLEAN + "\n" : "\n")));
+                        .mapToObj(Long::toString)
+                        .collect(Collectors.joining(" ", "", isClean ? CLEAN + "\n" : "\n")));
     }
 
     CheckpointedOffsets checkpointed() {

@@ -23,7 +23,8 @@ public final class LogRetirement {
     /** As {@link PartitionLog#retire}, but first writes the buffered index entries to the page cache. */
     public void retire() {
         try {
-            if (!log.isOffline() && log.sizeFrom(Math.max(0, log.recoveryPoint() - 1)) >= MIN_RECOVERY_BYTES) {
+            if (!log.isOffline()
+                    && log.sizeFrom(Math.max(0, log.recoveryPoint() - 1)) >= MIN_RECOVERY_BYTES) {
                 log.closeFiles();
                 log.flushing().prepareLast();
             }

@@ -123,7 +123,8 @@ class KeptLogsTest {
     private LogStore large() throws LogDirectoryRefusedException {
         LogStore store = open();
         PartitionLog log = store.create(ORDERS, ID);
-        log.reconfigure(LogConfig.DEFAULT.with(new LogConfig.Rolling(1 << 20, Long.MAX_VALUE, 0, 1 << 20, 100)));
+        log.reconfigure(
+                LogConfig.DEFAULT.with(new LogConfig.Rolling(1 << 20, Long.MAX_VALUE, 0, 1 << 20, 100)));
         byte[] half = new byte[LogRetirement.MIN_RECOVERY_BYTES / 2];
         log.append(Batches.transactional(7, (short) 0, 0, 1, half), 0, AppendOrigin.CLIENT);
         log.append(Batches.of(2, half), 0, AppendOrigin.CLIENT);
@@ -226,7 +227,8 @@ class KeptLogsTest {
         assertThat(logs()).hasSize(2);
         removals.add(PartitionDirectoryName.toDeleteAt(ORDERS, clock.wallMs() + 3_000, random));
         removals.removeDue(clock.wallMs(), 0);
-        assertThat(logs()).map(each -> Objects.requireNonNull(PartitionDirectoryName.parse(each)).deleteAtMs())
+        assertThat(logs())
+                .map(each -> Objects.requireNonNull(PartitionDirectoryName.parse(each)).deleteAtMs())
                 .containsExactly(clock.wallMs() + 2_000);
     }
 

@@ -14,7 +14,6 @@ import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.tier.DamagedSegments;
 import io.tidemark.replication.tier.LeaderTier;
-import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.RemoteLog;
 import io.tidemark.replication.tier.RemoteReads;
 import io.tidemark.replication.tier.ShardTier;
@@ -76,7 +75,8 @@ public final class LeaderTiering {
                     local.id(), NO_STORE);
         lacksStore = shared == null && config.isOn();
         if (tier == null && shared != null && (config.isOn() || config.isDeletedWhenOff()))
-            tier = new LeaderTier(shared, local.remoteLocation(), leaderEpoch, epochStartOffset, new Callbacks());
+            tier = new LeaderTier(shared, local.remoteLocation(), leaderEpoch, epochStartOffset,
+                    new Callbacks());
         if (damage == null && shared != null && isOn())
             damage = new DamagedSegments(shared, local.remoteLocation(), leaderEpoch, this::remote,
                     this::damageChanged);

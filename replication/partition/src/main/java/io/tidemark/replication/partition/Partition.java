@@ -70,12 +70,13 @@ public final class Partition {
     }
 
     /** Creates a replica whose topic may have another name in remote storage. */
-    public Partition(ReplicaContext context, TopicIdPartition partition, String originalName, PartitionLog log,
+    public Partition(ReplicaContext context, TopicIdPartition partition, String originalName,
+            PartitionLog log,
             LogDirectory directory, int minInsyncReplicas) {
         this.context = context;
         this.pendingFetches = new PendingFetches(context.limits().maxWaitingFetches());
         this.local = new LocalReplica(context.jobs(), context.repairs(), partition, originalName, log,
- directory, minInsyncReplicas, this::flushed, pendingFetches::wake);
+                directory, minInsyncReplicas, this::flushed, pendingFetches::wake);
         this.traffic = new ReplicaTraffic(context.traffic().of(partition),
                 new ReplicaThrottle(context.throttles(), partition));
         this.role = new CurrentRole(context, local, traffic, pendingFetches, this::isLogHeld, this::mayLead,

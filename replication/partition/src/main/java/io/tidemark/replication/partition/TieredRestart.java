@@ -72,7 +72,8 @@ final class TieredRestart {
         });
         follower.awaitStore();
         tier.transfers().run(
-                () -> RestartPoint.ofFollower(tier.store(), local.remoteLocation(), leaderEpoch, leaderStartOffset),
+                () -> RestartPoint.ofFollower(tier.store(), local.remoteLocation(), leaderEpoch,
+                        leaderStartOffset),
                 found -> {
                     if (found.isPresent() && follower.equals(role.get()) && !jobs.isLogHeld())
                         restart(found.get());

@@ -49,7 +49,8 @@ public final class LocalReplica {
      * @param wakeReaders wakes the pending fetches
      */
     public LocalReplica(JobContext context, RepairPorts repairs, TopicIdPartition id, String originalName,
- PartitionLog log, LogDirectory directory, int minInsyncReplicas, Runnable onFlushed, Runnable wakeReaders) {
+            PartitionLog log, LogDirectory directory, int minInsyncReplicas, Runnable onFlushed,
+            Runnable wakeReaders) {
         this.context = context;
         this.id = id;
         this.originalName = originalName;

@@ -65,7 +65,6 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     /** Its topic was undeleted under another name, so that no use of remote storage can depend on the present one. */
     public static final String ORIGINAL_NAME = "first";
 
-
     /** How many tasks the I/O thread takes before it rejects one. */
     static final int MAX_IO_TASKS = 11;
 

@@ -90,8 +90,8 @@ class SharedPrefixTest {
         first.settle();
         assertThat(first.offsetsFrom(0)).isEqualTo(range(0, 100));
         TopicIdPartition added = new TopicIdPartition(OneReplica.id().topicId(), 7, OneReplica.id().topic());
-        assertThatThrownBy(() -> new PartitionClaim(first.store, first.writer, 
-new RemoteLocation(added, OneReplica.ORIGINAL_NAME).folder(), 0)
+        assertThatThrownBy(() -> new PartitionClaim(first.store, first.writer,
+                new RemoteLocation(added, OneReplica.ORIGINAL_NAME).folder(), 0)
                 .acquire(false)).isInstanceOf(ReplacedLeaderException.class);
         assertChangesNothing(first, "restored the topic");
     }
@@ -128,7 +128,8 @@ new RemoteLocation(added, OneReplica.ORIGINAL_NAME).folder(), 0)
         first.lead(1);
         first.write(100);
         first.settle();
-        FolderRepair.of(first.store, TieredReplica.LOCATION).takeOver(first.it.log.logStartOffset()).change().run();
+        FolderRepair.of(first.store, TieredReplica.LOCATION).takeOver(first.it.log.logStartOffset()).change()
+                .run();
         first.retry();
         assertThat(first.it.log.logStartOffset()).isPositive();
         assertThat(first.records(0)).hasSize(100).allMatch(each -> each.valueSize() == 100);

@@ -56,8 +56,7 @@ public final class JsonObject {
     /** Marks a text in a record that the objects of earlier releases lack. It is read as empty then. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
-    public @interface EmptyIfAbsent {
-    }
+    public @interface EmptyIfAbsent {}
 
     private JsonObject() {}
 

@@ -3,7 +3,6 @@ package io.tidemark.broker.share.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
-import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.share.state.RequestOrder;
 import java.io.IOException;
 import java.nio.file.Path;

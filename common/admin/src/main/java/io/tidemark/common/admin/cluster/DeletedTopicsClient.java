@@ -38,15 +38,18 @@ public final class DeletedTopicsClient {
     }
 
     /** Reads what the removal of some brokers would mean for the deleted topics. */
-    public static KeptReplicaLoss withoutBrokers(ClusterClient cluster, Set<Integer> leaving) throws CommandException {
+    public static KeptReplicaLoss withoutBrokers(ClusterClient cluster, Set<Integer> leaving)
+            throws CommandException {
         return new KeptReplicaLoss(leaving, open(cluster, leaving).listed);
     }
 
-    private static DeletedTopicsClient open(ClusterClient cluster, Set<Integer> leaving) throws CommandException {
+    private static DeletedTopicsClient open(ClusterClient cluster, Set<Integer> leaving)
+            throws CommandException {
         String problem = "none is running";
         for (Node each : cluster.brokers()) {
-            NodeStatusResult result = ask(cluster, each, 
-DeletedTopicsRequest.newBuilder().setList(true).addAllLeavingBrokers(leaving), LIST_TIMEOUT);
+            NodeStatusResult result = ask(cluster, each,
+                    DeletedTopicsRequest.newBuilder().setList(true).addAllLeavingBrokers(leaving),
+                    LIST_TIMEOUT);
             DeletedTopicsResponse listed = result instanceof NodeStatusResult.Answered answered
                     ? answered.status().getDeletedTopics() : DeletedTopicsResponse.getDefaultInstance();
             problem = result instanceof NodeStatusResult.NotAnswered silent ? silent.detail()
@@ -121,7 +124,8 @@ DeletedTopicsRequest.newBuilder().setList(true).addAllLeavingBrokers(leaving), L
         listed.getTopicsList().stream().filter(each -> each.getTopicId().equals(request.getTopicId()))
                 .flatMap(each -> each.getDrainedBrokersList().stream())
                 .forEach(each -> advice.add("It has replicas on broker " + each
-                        + ", which is cordoned or unregistered; 'tidemark brokers drain " + each + "' moves them"));
+                        + ", which is cordoned or unregistered; 'tidemark brokers drain " + each
+                        + "' moves them"));
         return advice;
     }
 

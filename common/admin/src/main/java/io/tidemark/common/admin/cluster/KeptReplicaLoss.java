@@ -31,9 +31,11 @@ public final class KeptReplicaLoss {
                 .limit(MAX_NAMED_TOPICS).map(each -> ConsoleText.sanitize(each.getTopic())).toList();
         String which = names.isEmpty() ? "that you may not describe"
                 : "(" + String.join(", ", names) + (names.size() < count ? ", ...)" : ")");
-        return Optional.of(("Removing %s could lose records of %s %s: no other running, uncordoned broker is known to"
-                + " have them. Run 'tidemark topics undelete NAME' and drain again, or 'tidemark topics purge NAME'")
-                .formatted(Wording.named("broker", leaving), ConsoleText.count(count, "deleted topic"), which));
+        return Optional.of(
+                ("Removing %s could lose records of %s %s: no other running, uncordoned broker is known to"
+                        + " have them. Run 'tidemark topics undelete NAME' and drain again, or 'tidemark topics purge NAME'")
+                        .formatted(Wording.named("broker", leaving),
+                                ConsoleText.count(count, "deleted topic"), which));
     }
 
     /** Returns the objection, or else a note if deleted topics would have fewer replicas. */
@@ -41,7 +43,9 @@ public final class KeptReplicaLoss {
         long count = listed.getTopicsList().stream()
                 .filter(each -> !Collections.disjoint(each.getBrokersList(), leaving)).count();
         return objection().or(() -> count == 0 ? Optional.empty()
-                : Optional.of("Replicas of %s stay on %s; after the removal, an undelete relies on their other replicas"
-                        .formatted(ConsoleText.count(count, "deleted topic"), Wording.named("broker", leaving))));
+                : Optional.of(
+                        "Replicas of %s stay on %s; after the removal, an undelete relies on their other replicas"
+                                .formatted(ConsoleText.count(count, "deleted topic"),
+                                        Wording.named("broker", leaving))));
     }
 }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.Uuid;
  * @param unknown fields that newer nodes wrote
  */
 public record TopicImage(Uuid id, String name, String originalName, PartitionVector partitions,
- UnknownFieldSet unknown) {
+        UnknownFieldSet unknown) {
     public TopicImage {
         if (id.equals(Uuid.ZERO_UUID))
             throw new IllegalArgumentException("topic '" + name + "' has no id");
@@ -25,8 +25,8 @@ public record TopicImage(Uuid id, String name, String originalName, PartitionVec
 
     static TopicImage created(TopicCreated event) {
         return new TopicImage(UuidValues.toUuid(event.getTopicId()), event.getName(),
- event.getOriginalName().isEmpty() ? event.getName() : event.getOriginalName(),
- PartitionVector.EMPTY, event.getUnknownFields());
+                event.getOriginalName().isEmpty() ? event.getName() : event.getOriginalName(),
+                PartitionVector.EMPTY, event.getUnknownFields());
     }
 
     TopicImage with(PartitionVector newPartitions) {

@@ -110,7 +110,7 @@ final class TopicCreation {
         records.add(MetadataRecord.newBuilder()
                 .setTopicCreated(
                         TopicCreated.newBuilder().setTopicId(UuidValues.of(id)).setName(topic.name())
-.setOriginalName(restored.map(RestoredTopic::originalName).orElse("")))
+                                .setOriginalName(restored.map(RestoredTopic::originalName).orElse("")))
                 .build());
         if (!own.isEmpty())
             records.add(configChanged(topic.name(), own));

@@ -1,6 +1,5 @@
 package io.tidemark.controller.decision.topic;
 
-import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -16,7 +15,6 @@ import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.PolicyVerdicts;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.ReplicaRoom;
-import io.tidemark.controller.decision.config.TopicConfigs;
 import io.tidemark.controller.decision.partition.KeptPartitions;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -266,11 +266,13 @@ class ChangeMirrorTest {
     void aProtectedCopyIsNotTruncatedAndKeepsItsRetentionButMayBeginLater() {
         image = image.replay(Events.featureLevel("metadata.version", 4)).replay(
                 Events.config(ConfigResourceType.TOPIC, "a", Map.of("deletion.protection.enable", "true")));
-        refuse(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setTruncationOffset(0))), "is protected");
+        refuse(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setTruncationOffset(0))),
+                "is protected");
         assertThat(accept(apply(source("a", 2).addConfigs(config("retention.ms", "5"))))).asString()
                 .contains("is protected");
         assertThat(image.configs().of(ConfigResource.topic("a")).values()).doesNotContainKey("retention.ms");
-        assertThat(accept(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setBaseOffset(9))))).isEmpty();
+        assertThat(accept(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setBaseOffset(9)))))
+                .isEmpty();
     }
 
     @Test

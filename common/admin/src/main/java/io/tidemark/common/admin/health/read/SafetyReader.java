@@ -32,7 +32,8 @@ public final class SafetyReader {
     /** Deleted topics are checked last, when all brokers are known to have current metadata. */
     public List<String> againstRemoving(Set<Integer> ids) throws CommandException {
         List<String> reasons = withoutPartitions().againstRemoving(ids);
-        return reasons.isEmpty() ? DeletedTopicsClient.withoutBrokers(client, ids).objection().stream().toList()
+        return reasons.isEmpty()
+                ? DeletedTopicsClient.withoutBrokers(client, ids).objection().stream().toList()
                 : reasons;
     }
 

@@ -394,7 +394,7 @@ public final class ReplicaHost {
         if (kept != null && kept.withholds(id(topic, number)))
             return;
         PartitionImage partition = topic.partitions().get(number);
-        AssignedPartition assignedPartition = new AssignedPartition(id(topic, number),
+        AssignedPartition assignedPartition = new AssignedPartition(id(topic, number), topic.originalName(),
                 PartitionRegistration.of(partition, settings.mirroring(number)), settings.log(),
                 TopicSettings.minInsyncReplicas(settings.topic(), partition), settings.throttle().of(number));
         of(assignedPartition.partition().topicPartition()).assignments().add(assignedPartition);
@@ -402,7 +402,7 @@ public final class ReplicaHost {
 
     private void unassign(TopicIdPartition gone) {
         ShardReplicas on = of(gone.topicPartition());
-        on.assignments().addRemoval(gone, () -> on.unassign(gone));
+        on.assignments().addRemoval(gone, () -> on.lifecycle().unassign(gone));
     }
 
     /** Logs a warning for each log that belongs to no partition of this broker. They are not deleted. */
@@ -463,7 +463,7 @@ public final class ReplicaHost {
         if (kept != null)
             kept.stop(running::countDown);
         for (ShardReplicas each : shards)
-            each.shard().execute(() -> each.stop(running::countDown));
+            each.shard().execute(() -> each.lifecycle().stop(running::countDown));
     }
 
     private void checkpoint() {

@@ -6,6 +6,7 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.replication.flow.IncomingWrite;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogRetirement;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -27,6 +28,7 @@ import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.PendingFetch;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.space.Room;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.throttle.ReplicaThrottle;
 import io.tidemark.replication.throttle.Throttled;
@@ -64,10 +66,17 @@ public final class Partition {
      */
     public Partition(ReplicaContext context, TopicIdPartition partition, PartitionLog log,
             LogDirectory directory, int minInsyncReplicas) {
+        this(context, partition, partition.topic(), log, directory, minInsyncReplicas);
+    }
+
+    /** Creates a replica whose topic may have another name in remote storage. */
+    public Partition(ReplicaContext context, TopicIdPartition partition, String originalName,
+            PartitionLog log,
+            LogDirectory directory, int minInsyncReplicas) {
         this.context = context;
         this.pendingFetches = new PendingFetches(context.limits().maxWaitingFetches());
-        this.local = new LocalReplica(context.jobs(), context.repairs(), partition, log, directory,
-                minInsyncReplicas, this::flushed, pendingFetches::wake);
+        this.local = new LocalReplica(context.jobs(), context.repairs(), partition, originalName, log,
+                directory, minInsyncReplicas, this::flushed, pendingFetches::wake);
         this.traffic = new ReplicaTraffic(context.traffic().of(partition),
                 new ReplicaThrottle(context.throttles(), partition));
         this.role = new CurrentRole(context, local, traffic, pendingFetches, this::isLogHeld, this::mayLead,
@@ -219,6 +228,17 @@ public final class Partition {
     public void remove(Runnable whenReleased) {
         end(Errors.UNKNOWN_TOPIC_OR_PARTITION, true, () -> {
             local.log().retire();
+            whenReleased.run();
+        });
+    }
+
+    /** As {@link #remove}, for a log that may be opened again. Writes nothing to a disk that hangs or is full. */
+    public void removeKeepingLog(Runnable whenReleased) {
+        end(Errors.UNKNOWN_TOPIC_OR_PARTITION, true, () -> {
+            if (isDiskBlocked() || local.room() != Room.FOR_ALL)
+                local.log().retire();
+            else
+                new LogRetirement(local.log()).retire();
             whenReleased.run();
         });
     }

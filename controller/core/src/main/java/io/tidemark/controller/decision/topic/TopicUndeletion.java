@@ -1,6 +1,5 @@
 package io.tidemark.controller.decision.topic;
 
-import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -16,7 +15,6 @@ import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.PolicyVerdicts;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.ReplicaRoom;
-import io.tidemark.controller.decision.config.TopicConfigs;
 import io.tidemark.controller.decision.partition.KeptPartitions;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,10 +55,6 @@ record TopicUndeletion(ClusterImage image, KeptTopic kept, String name, Decision
             return Optional.of(
                     "The name " + name + " is reserved for the cluster's own records: choose another one.");
         Map<String, String> own = kept.config().values();
-        if (new TopicConfigs(image, context).with(own).get(TopicKeys.REMOTE_STORAGE_ENABLE))
-            return Optional
-                    .of("The objects in remote storage have the topic's name, so it can only return as "
-                            + kept.name() + ". If another topic has that name, delete it first.");
         return context.policies().refuse(() -> new PolicyVerdicts.OfTopic(new RequestMetadata(name,
                 kept.topic().partitions().size(), (short) replicas().getFirst().size(), null, own)))
                 .map(Refusal::why);

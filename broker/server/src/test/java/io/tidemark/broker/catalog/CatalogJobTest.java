@@ -75,6 +75,10 @@ class CatalogJobTest {
 
         /** @param isNew whether its broker registers before there are topics */
         Cluster(int number, boolean isNew) {
+            this(number, isNew, Events.clusterFormed("same"));
+        }
+
+        Cluster(int number, boolean isNew, MetadataRecord formed) {
             coordinator = new TopicIdPartition(new Uuid(number, 1), 0, "__consumer_offsets");
             SimulatedShard shard = scheduler.shard("cluster " + number);
             writer = new StoreRegistration(new Catalog(faulty),
@@ -85,7 +89,7 @@ class CatalogJobTest {
                     done -> done.accept(List.of(new CommittedState<>(coordinator, coordinatorEpoch, groups)),
                             Errors.NONE),
                     scheduler.clock(), Transfers.backoff(new SeededRandomness(number))), INTERVAL_MS);
-            apply(Events.clusterFormed("same"), Events.registered(1, 0), Events.unfenced(1, 0));
+            apply(formed, Events.registered(1, 0), Events.unfenced(1, 0));
             if (isNew)
                 job.onRegistered(0);
             job.begin();
@@ -158,6 +162,21 @@ class CatalogJobTest {
             assertThat(topic.configs()).containsEntry("segment.ms", "5000");
             assertThat(topic.effective()).containsEntry("retention.ms", "-1");
         });
+    }
+
+    @Test
+    void unconfirmedMetadataReplacesNoDescription() throws IOException {
+        List<MetadataRecord> recovered = Events.recovered(1);
+        Cluster cluster = new Cluster(1, true, recovered.getFirst()).apply(recovered.getLast()).withOrders(0);
+        settle();
+        cluster.configure("retention.ms", "5");
+        settle();
+        assertThat(topics().getFirst().configs()).doesNotContainKey("retention.ms");
+
+        cluster.apply(Events.recoveryConfirmed());
+        settle();
+
+        assertThat(topics().getFirst().configs()).containsEntry("retention.ms", "5");
     }
 
     @Test

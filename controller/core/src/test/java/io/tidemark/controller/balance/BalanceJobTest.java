@@ -2,6 +2,9 @@ package io.tidemark.controller.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.controller.call.BalanceDirective;
 import io.tidemark.controller.decision.ClusterImages;
@@ -41,6 +44,20 @@ class BalanceJobTest {
         assertThat(cluster.reassigning()).isEmpty();
         for (int i = 0; i < PARTITIONS; i++)
             assertThat(cluster.partition(i).leader()).isEqualTo(cluster.partition(i).preferredLeader());
+    }
+
+    @Test
+    void nothingMovesUntilARecoveryIsConfirmed() {
+        NodeConfig file = NodeConfigs.of("node.id=1", "auto.replica.rebalance.enable=true");
+        ClusterImage recovered = ClusterImage.EMPTY.replay(Events.recovered(1), 1).after();
+        cluster.settings = BalanceSettings.of(file, recovered);
+        for (int i = 0; i < 10; i++)
+            assertThat(cluster.step().starts()).isEmpty();
+
+        cluster.settings = BalanceSettings.of(file, recovered.replay(Events.recoveryConfirmed()));
+        cluster.settle();
+
+        assertThat(cluster.replicasOn(3)).isPositive();
     }
 
     @Test

@@ -119,4 +119,18 @@ class RegistrationRulesTest {
         upsideDown.features().add(feature(3, 1));
         refused(upsideDown, Errors.INVALID_REGISTRATION, "from level 3");
     }
+
+    @Test
+    void aBrokerOfAnEarlierReleaseIsRefusedWhileARecoveryIsUnconfirmed() {
+        ClusterImage recovered = ClusterImage.EMPTY.replay(Events.recovered(1), 1).after()
+                .replay(Events.featureLevel("metadata.version", 3));
+        BrokerRegistrationRequestData current = request();
+        current.features().find("metadata.version").setMaxSupportedVersion((short) 4);
+
+        Refusal refusal = RegistrationRules.refusal(recovered, request()).orElseThrow();
+
+        assertThat(refusal.error()).isEqualTo(Errors.UNSUPPORTED_VERSION);
+        assertThat(refusal.why()).contains("the quorum was recovered");
+        assertThat(RegistrationRules.refusal(recovered, current)).isEmpty();
+    }
 }

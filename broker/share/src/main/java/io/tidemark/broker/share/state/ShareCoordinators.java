@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -53,7 +54,8 @@ public final class ShareCoordinators {
                 .forId(config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_STATE_TOPIC_COMPRESSION_CODEC));
         runtime = new CoordinatorRuntime<>(
                 new CoordinatorKind<>(Topic.SHARE_GROUP_STATE_TOPIC_NAME, new ShareLogFormat(),
-                        leaderEpoch -> new ShareStateMachine(settings, leaderEpoch, new Metadata(), budget),
+                        leaderEpoch -> new ShareStateMachine(settings, leaderEpoch, new ImageMetadata(images),
+                                budget),
                         Compression.of(compression).build(),
                         config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS),
                         config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_LOAD_BUFFER_SIZE))
@@ -66,7 +68,7 @@ public final class ShareCoordinators {
         return broker == null ? -1 : broker.epoch();
     }
 
-    private final class Metadata implements StateMetadata {
+    record ImageMetadata(Supplier<ClusterImage> images) implements StateMetadata {
         @Override
         public boolean exists(SharePartitionId partition) {
             TopicImage topic = images.get().topics().topic(partition.topicId());

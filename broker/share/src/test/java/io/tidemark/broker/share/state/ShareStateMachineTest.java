@@ -10,6 +10,8 @@ import io.tidemark.broker.share.ShareStateStore.ReadResult;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.port.MemoryBudget;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -341,6 +343,25 @@ class ShareStateMachineTest {
         assertThat(log.committed().of(ID)).isNull();
         assertThat(log.committed().of(other)).isNotNull();
         assertThat(log.firstOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void theStateOfAnUnknownTopicStaysUntilARecoveryIsConfirmed() {
+        begin(1, 0, 0);
+        ClusterImage recovered = ClusterImage.EMPTY.replay(Events.recovered(1), 1).after();
+
+        assertThat(prunedBy(recovered).of(ID)).isNotNull();
+        assertThat(prunedBy(recovered.replay(Events.recoveryConfirmed())).of(ID)).isNull();
+    }
+
+    private ShareStates prunedBy(ClusterImage image) {
+        SteppedMachine<ShareStates, ShareRecord> next = new SteppedMachine<>(new ShareLogFormat(),
+                new ShareStateMachine(new ShareCoordinatorSettings(UPDATES_PER_SNAPSHOT, PRUNE_INTERVAL_MS),
+                        2,
+                        new ShareCoordinators.ImageMetadata(() -> image), budget),
+                log.committed(), 0);
+        next.passMs(PRUNE_INTERVAL_MS);
+        return next.committed();
     }
 
     @Test

@@ -68,6 +68,13 @@ public final class Events {
                         Map.of(QuorumRecovery.UNCONFIRMED_CONFIG, "true")));
     }
 
+    public static MetadataRecord recoveryConfirmed() {
+        MetadataRecord.Builder record = record();
+        record.getConfigChangedBuilder().setType(ConfigResourceType.CLUSTER_DEFAULT).addEntriesBuilder()
+                .setKey(QuorumRecovery.UNCONFIRMED_CONFIG);
+        return record.build();
+    }
+
     public static MetadataRecord featureLevel(String name, int level) {
         return record().setFeatureLevelChanged(FeatureLevelChanged.newBuilder().setName(name).setLevel(level))
                 .build();

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
@@ -50,6 +51,16 @@ public final class KeptPartitions {
             partitions.decide(topic, number, was, RequestedChange.none(was)).record().ifPresent(records::add);
         }
         return records;
+    }
+
+    /** Whether the first election after a recovery of the quorum only waits for running brokers to report their logs. */
+    public static boolean isAboutToElect(ClusterImage image, PartitionImage partition,
+            DecisionContext context) {
+        IntPredicate isLost = id -> partition.directory(id).equals(ReplicaDirectories.LOST);
+        return partition.isLastLeaderUnknown() && !partition.replicas().stream().allMatch(isLost)
+                && partition.replicas().stream().allMatch(
+                        id -> context.mayLead(image, id)
+                                || (isLost.test(id) && image.brokers().broker(id) == null));
     }
 
     private static PartitionChangeBuilder withoutSuspects(KeptTopic kept, int number) {

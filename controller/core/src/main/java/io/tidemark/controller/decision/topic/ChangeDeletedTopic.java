@@ -3,7 +3,6 @@ package io.tidemark.controller.decision.topic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.KeptTopic;
-import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MarkerKept;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
@@ -50,10 +49,8 @@ public final class ChangeDeletedTopic {
         if (!new BoundedBatch().add(records))
             return refused(
                     "The topic has too many partitions to be undeleted in one change of the metadata.");
-        long elected = records.stream().map(MetadataRecord::getPartitionChanged)
-                .filter(each -> each.hasLeader() && each.getLeader() != PartitionImage.NO_LEADER).count();
         return new ControllerResult<>(records, DeletedTopicsResponse.newBuilder()
-                .setLeaderlessPartitions(undeletion.kept().topic().partitions().size() - (int) elected)
+                .setLeaderlessPartitions(undeletion.leaderlessAfter(records))
                 .build());
     }
 

@@ -5,6 +5,7 @@ import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KeptTopic;
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.MirrorChanged;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.server.policy.CreateTopicPolicy.RequestMetadata;
@@ -74,6 +76,17 @@ record TopicUndeletion(ClusterImage image, KeptTopic kept, String name, Decision
         if (kept.event().hasMirrored())
             addMirrorState(records);
         return records;
+    }
+
+    /** Counts the partitions that get no leader, by these records or in the next moment. */
+    int leaderlessAfter(List<MetadataRecord> records) {
+        ClusterImage after = image.replay(records, image.endOffset()).after();
+        int leaderless = 0;
+        for (PartitionImage each : Objects.requireNonNull(after.topics().topic(name)).partitions()) {
+            if (!each.hasLeader() && !KeptPartitions.isAboutToElect(after, each, context))
+                leaderless++;
+        }
+        return leaderless;
     }
 
     /** A copy that its mirror cannot continue returns as a promoted topic. */

@@ -184,6 +184,19 @@ class ChangeDeletedTopicTest {
     }
 
     @Test
+    void afterARecoveryAPartitionCountsAsLeaderlessOnlyIfAReplicaIsAway() {
+        image = image.replay(Events.created(Events.partition(id, 1, 0, 1, 2).clearIsr()
+                .setLeader(PartitionImage.NO_LEADER).setLastKnownLeader(PartitionImage.UNKNOWN_LEADER)));
+        delete("orders");
+        DeletedTopicsRequest undelete = request().setUndeleteAs("orders").build();
+
+        assertThat(List.of(image, ClusterImages.fenced(image, 2)))
+                .map(each -> ChangeDeletedTopic.decide(each, undelete, context).response()
+                        .getLeaderlessPartitions())
+                .containsExactly(0, 1);
+    }
+
+    @Test
     void anUnfinishedRestoreIsNotKept() {
         MetadataRecord.Builder restoring = Events.mirrored(id, "", false).toBuilder();
         restoring.getMirroredTopicChangedBuilder().setRestorePoint("history/1");

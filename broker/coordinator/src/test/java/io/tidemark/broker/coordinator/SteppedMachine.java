@@ -49,6 +49,7 @@ public final class SteppedMachine<S, R> {
             Comparator.comparingLong(Deadline::dueMs).thenComparingLong(Deadline::number));
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private Queue<Uncommitted<S, R>> uncommitted = new ArrayDeque<>();
+    private Consumer<R> appendListener = _ -> {};
     private S newest;
     private S committed;
     private S newestLoaded;
@@ -92,6 +93,10 @@ public final class SteppedMachine<S, R> {
     /** The number of running timers whose names have this type. */
     public long timers(Class<?> kind) {
         return timers.keySet().stream().filter(kind::isInstance).count();
+    }
+
+    public void onAppend(Consumer<R> listener) {
+        appendListener = listener;
     }
 
     public Log log() {
@@ -215,6 +220,7 @@ public final class SteppedMachine<S, R> {
             return;
         }
         for (R record : records) {
+            appendListener.accept(record);
             newest = change.apply(newest, record);
             newestLoaded = change.apply(newestLoaded, stored(record));
         }

@@ -1,10 +1,13 @@
 package io.tidemark.broker.transaction.coordinator;
 
 import io.tidemark.broker.transaction.state.StoredTransaction;
+import io.tidemark.broker.transaction.state.TransactionRecord;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.record.MarkerKept;
+import io.tidemark.common.metadata.record.PastDeletion;
+import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.port.Countdown;
 import io.tidemark.common.status.DeletedTopicsRequest;
@@ -14,13 +17,16 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.kafka.common.TopicPartition;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores in the metadata how the transactions end that were open when one of their topics was deleted. The deleted
- * topic takes no marker, and by the time of an undelete the coordinator has long forgotten the transaction. Thread-safe.
+ * topic takes no marker, and by the time of an undelete the coordinator has long forgotten the transaction.
+ *
+ * <p>The coordinator's log gets a copy of each such marker, since a recovery of the quorum may use metadata that lacks
+ * it. Thread-safe.
  */
 public final class DeletedTopicMarkers {
 
@@ -42,18 +48,43 @@ public final class DeletedTopicMarkers {
         if (deletions.histories().isEmpty() || transaction == null || !isEndedBy(transaction, end))
             return List.of();
         List<MarkerKept> missing = new ArrayList<>();
-        transaction.partitions().stream().map(TopicPartition::topic).distinct().forEach(name -> {
+        transaction.topics().forEach(name -> {
             for (Uuid id : deletions.formerlyNamed(name)) {
                 MarkerKept marker = MarkerKept.newBuilder().setTopicId(UuidValues.of(id)).setName(name)
                         .setProducerId(end.producerId()).setProducerEpoch(end.producerEpoch())
                         .setCommit(end.isCommit()).build();
                 if (deletions.of(id).stream()
-                        .anyMatch(each -> transaction.startMs() <= each.getAtMs() + MAX_CLOCK_SKEW_MS
+                        .anyMatch(each -> mayHaveBeenOpenAt(each, transaction)
                                 && DeletionsImage.lacks(each, marker)))
                     missing.add(marker);
             }
         });
         return missing.isEmpty() || deletions.hasRoomForMarkers() ? missing : List.of();
+    }
+
+    /** Returns copies of the markers that the metadata has for a transaction's producer, once none is missing. */
+    List<TransactionRecord> copies(StoredTransaction transaction) {
+        DeletionsImage deletions = images.get().deletions();
+        if (deletions.histories().isEmpty())
+            return List.of();
+        return transaction.topics().stream().flatMap(name -> deletions.formerlyNamed(name).stream())
+                .distinct()
+                .flatMap(id -> deletions.of(id).stream().filter(each -> mayHaveBeenOpenAt(each, transaction))
+                        .flatMap(each -> copy(id, each, transaction.producer().id())))
+                .toList();
+    }
+
+    private static Stream<TransactionRecord> copy(Uuid topicId, PastDeletion deletion, long producerId) {
+        return deletion.getMarkersList().stream().filter(each -> each.getProducerId() == producerId)
+                .map(each -> deletion.toBuilder().clearAwaited().clearMarkers().addMarkers(each))
+                .map(each -> TransactionRecord.copyOf(
+                        TopicHistory.newBuilder().setTopicId(UuidValues.of(topicId)).addDeletions(each)
+                                .build()));
+    }
+
+    private static boolean mayHaveBeenOpenAt(PastDeletion deletion, StoredTransaction transaction) {
+        return transaction.startMs() <= (deletion.hasAwaited() ? deletion.getAwaited().getLastStartMs()
+                : deletion.getAtMs() + MAX_CLOCK_SKEW_MS);
     }
 
     private static boolean isEndedBy(StoredTransaction transaction, TransactionEnd end) {

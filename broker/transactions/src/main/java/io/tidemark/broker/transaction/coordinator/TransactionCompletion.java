@@ -8,6 +8,7 @@ import io.tidemark.broker.transaction.state.TransactionRecord;
 import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
 import io.tidemark.broker.transactional.TransactionEnd;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,6 +64,7 @@ final class TransactionCompletion {
     private final int leaderEpoch;
     private final int timeoutCheckMs;
     private final MarkerDispatcher markers;
+    private final DeletedTopicMarkers deletedTopics;
     private final ProducerIdRequests producerIds;
     private final TransactionPartitions transactionPartitions;
     private final Map<String, PendingMarkers> pending = new HashMap<>();
@@ -77,10 +79,12 @@ final class TransactionCompletion {
      * @param transactionPartitions notified of each transaction that ends
      */
     TransactionCompletion(int leaderEpoch, int timeoutCheckMs, MarkerDispatcher markers,
+            DeletedTopicMarkers deletedTopics,
             ProducerIdRequests producerIds, TransactionPartitions transactionPartitions) {
         this.leaderEpoch = leaderEpoch;
         this.timeoutCheckMs = timeoutCheckMs;
         this.markers = markers;
+        this.deletedTopics = deletedTopics;
         this.producerIds = producerIds;
         this.transactionPartitions = transactionPartitions;
     }
@@ -229,8 +233,9 @@ final class TransactionCompletion {
     private void complete(String id, StoredTransaction prepared,
             CoordinatorStep<TransactionsState, TransactionRecord> step) {
         step.cancelTimer(new SendMarkers(id));
-        step.append(
-                List.of(new TransactionRecord(id, prepared.complete(step.wallMs()))),
+        List<TransactionRecord> records = new ArrayList<>(deletedTopics.copies(prepared));
+        records.add(new TransactionRecord(id, prepared.complete(step.wallMs())));
+        step.appendInParts(records,
                 (error, next) -> {
                     if (error == Errors.NONE)
                         pending.remove(id);

@@ -79,7 +79,7 @@ public final class TransactionCoordinators {
         runtime = new CoordinatorRuntime<>(
                 new CoordinatorKind<>(Topic.TRANSACTION_STATE_TOPIC_NAME, new TransactionLogFormat(),
                         leaderEpoch -> new TransactionStateMachine(settings, leaderEpoch, this::sendMarkers,
-                                this::requestProducerId, new TransactionalIdBudget(budgets)),
+                                deletedTopics, this::requestProducerId, new TransactionalIdBudget(budgets)),
                         Compression.NONE, APPEND_TIMEOUT_MS,
                         config.get(TransactionKeys.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE))
                         .charging(budgets.of(StateKind.TRANSACTIONS), TransactionsState::sizeInBytes),

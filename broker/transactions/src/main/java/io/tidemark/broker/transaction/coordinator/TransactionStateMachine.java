@@ -17,9 +17,9 @@ final class TransactionStateMachine implements StateMachine<TransactionsState, T
     private final RecordExpiry<TransactionsState, TransactionRecord> expiry;
 
     TransactionStateMachine(TransactionSettings settings, int leaderEpoch, MarkerDispatcher dispatcher,
-            ProducerIdRequests producerIds, TransactionalIdBudget budget) {
+            DeletedTopicMarkers deletedTopics, ProducerIdRequests producerIds, TransactionalIdBudget budget) {
         completion = new TransactionCompletion(leaderEpoch, settings.timeoutCheckMs(), dispatcher,
-                producerIds, partitions);
+                deletedTopics, producerIds, partitions);
         endTxnRequests = new EndTxnRequests(completion);
         initProducerIdRequests = new InitProducerIdRequests(settings.maxTimeoutMs(), completion, budget);
         expiry = new RecordExpiry<>(settings.idExpirationCheckMs(),

@@ -2,6 +2,7 @@ package io.tidemark.broker.transaction.state;
 
 import io.tidemark.broker.transactional.TransactionEnd;
 import java.util.Comparator;
+import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.pcollections.PSortedSet;
 import org.pcollections.TreePSet;
@@ -28,6 +29,11 @@ public record StoredTransaction(StoredProducer producer, int timeoutMs, short ve
         return new StoredTransaction(producer, timeoutMs, (short) 0, TransactionState.EMPTY, NO_PARTITIONS,
                 NO_TIME,
                 nowMs);
+    }
+
+    /** The names of its partitions' topics, each once. */
+    public List<String> topics() {
+        return partitions.stream().map(TopicPartition::topic).distinct().toList();
     }
 
     /** Adds partitions to the open transaction, or begins the next one with them. */

@@ -1,8 +1,10 @@
 package io.tidemark.broker.transaction.state;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.coordinator.LogFormat;
+import io.tidemark.common.metadata.record.TopicHistory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +26,17 @@ import org.pcollections.PSortedSet;
  *           last update in ms (int64)   start in ms (int64)
  *     1     tagged fields: 0 = previous producer id, 1 = next producer id, 2 = transaction version
  * </pre>
+ *
+ * <p>The copy of a deleted topic's marker has a key version that Kafka and earlier releases skip. It is a tombstone, so
+ * compaction removes it after {@code delete.retention.ms}.
+ *
+ * <pre>
+ *   key     version (int16) 10000   a TopicHistory (bytes)
+ * </pre>
  */
 public final class TransactionLogFormat implements LogFormat<TransactionsState, TransactionRecord> {
     private static final short KEY_VERSION = 0;
+    private static final short MARKER_COPY_KEY_VERSION = 10_000;
     private static final short OLD = 0;
     private static final short WITH_TAGGED_FIELDS = 1;
     private static final int PREVIOUS_ID_TAG = 0;
@@ -40,11 +50,14 @@ public final class TransactionLogFormat implements LogFormat<TransactionsState, 
 
     @Override
     public TransactionsState replay(TransactionsState before, TransactionRecord record) {
-        return before.with(record);
+        return record.markerCopy() == null ? before.with(record) : before;
     }
 
     @Override
     public ByteBuffer key(TransactionRecord record) {
+        TopicHistory copy = record.markerCopy();
+        if (copy != null)
+            return new FieldWriter().int16(MARKER_COPY_KEY_VERSION).bytes(copy.toByteString()).written();
         return new FieldWriter().int16(KEY_VERSION).string(record.transactionalId()).written();
     }
 
@@ -100,10 +113,20 @@ public final class TransactionLogFormat implements LogFormat<TransactionsState, 
         short version = fields.int16();
         if (version < 0)
             throw new IllegalArgumentException("A key has version " + version + ".");
+        if (version == MARKER_COPY_KEY_VERSION)
+            return markerCopy(fields);
         return version == KEY_VERSION
                 ? new TransactionRecord(fields.string(),
                         value == null ? null : stored(new FieldReader(value)))
                 : null;
+    }
+
+    private static TransactionRecord markerCopy(FieldReader key) {
+        try {
+            return TransactionRecord.copyOf(TopicHistory.parseFrom(key.byteString()));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("The copy of a marker is malformed.", e);
+        }
     }
 
     private static StoredTransaction stored(FieldReader fields) {

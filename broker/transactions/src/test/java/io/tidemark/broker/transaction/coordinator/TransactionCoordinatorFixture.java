@@ -8,6 +8,7 @@ import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.MemoryBudgets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +42,8 @@ final class TransactionCoordinatorFixture {
     final List<SentMarkers> sentMarkers = new ArrayList<>();
     final SteppedMachine<TransactionsState, TransactionRecord> log;
     final MemoryBudgets budgets = new MemoryBudgets(_ -> BUDGET_BYTES);
+    ClusterImage image = ClusterImage.EMPTY;
+    final DeletedTopicMarkers deletedTopics = new DeletedTopicMarkers(() -> image, (_, _) -> {});
     private final TransactionStateMachine machine;
     private long producerIds = 1_000;
 
@@ -55,7 +58,7 @@ final class TransactionCoordinatorFixture {
     TransactionCoordinatorFixture(TransactionsState loaded, int leaderEpoch, long nowMs) {
         machine = new TransactionStateMachine(SETTINGS, leaderEpoch,
                 (id, end, partitions) -> sentMarkers.add(new SentMarkers(id, end, partitions)),
-                this::giveProducerId, new TransactionalIdBudget(budgets));
+                deletedTopics, this::giveProducerId, new TransactionalIdBudget(budgets));
         log = new SteppedMachine<>(new TransactionLogFormat(), machine, loaded, nowMs);
     }
 

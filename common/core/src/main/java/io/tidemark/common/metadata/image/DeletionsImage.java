@@ -32,7 +32,7 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
 
     /** Both bounds are part of the format: all nodes must forget the same entries. */
     static final int MAX_PURGED = 5_000;
-    static final int MAX_DELETIONS_OF_A_TOPIC = 16;
+    public static final int MAX_DELETIONS_OF_A_TOPIC = 16;
 
     /** The most transaction markers of all histories together. */
     public static final int MAX_MARKERS = 50_000;
@@ -73,8 +73,14 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
 
     /** Whether a marker would be the first of its producer after a deletion. */
     public static boolean lacks(PastDeletion deletion, MarkerKept marker) {
-        return deletion.getName().equals(marker.getName()) && deletion.getMarkersList().stream()
-                .noneMatch(each -> each.getProducerId() == marker.getProducerId());
+        return deletion.getName().equals(marker.getName()) && awaits(deletion, marker.getProducerId())
+                && deletion.getMarkersList().stream()
+                        .noneMatch(each -> each.getProducerId() == marker.getProducerId());
+    }
+
+    /** False if a recovery of the quorum may have lost a producer's marker, so that its next one is not the first. */
+    public static boolean awaits(PastDeletion deletion, long producerId) {
+        return !deletion.hasAwaited() || deletion.getAwaited().getProducerIdsList().contains(producerId);
     }
 
     public boolean hasRoomForMarkers() {

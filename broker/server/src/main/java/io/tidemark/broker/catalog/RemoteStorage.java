@@ -113,7 +113,7 @@ public final class RemoteStorage implements MetricSource {
         }));
     }
 
-    private static S3Connection s3(NodeConfig config) {
+    static S3Connection s3(NodeConfig config) {
         return new S3Connection(config.get(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT),
                 config.get(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_REGION),
                 config.get(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_PATH_STYLE_ACCESS));

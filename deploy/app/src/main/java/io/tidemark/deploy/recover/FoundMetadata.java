@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -43,23 +43,21 @@ record FoundMetadata(String origin, long writtenMs, long recoveryId, int epoch, 
                 records.build().toByteString());
     }
 
-    /** Decodes the image, and passes each record through a function. */
-    ClusterImage image(UnaryOperator<MetadataRecord> change) throws CommandException {
-        return image(List.of(), change);
+    ClusterImage image() throws CommandException {
+        return image(List::of);
     }
 
-    /** @param first records that are replayed as they are, before those of the image */
-    ClusterImage image(List<MetadataRecord> first, UnaryOperator<MetadataRecord> change)
-            throws CommandException {
+    /** Decodes the image, and replaces each record before the footer with the results of a function. */
+    ClusterImage image(Function<MetadataRecord, List<MetadataRecord>> change) throws CommandException {
         try {
             ImageReader reader = new ImageReader();
-            for (MetadataRecord each : MetadataBatch.parseFrom(records).getRecordsList()) {
-                reader.accept(
-                        each.hasSnapshotFooter() ? countingAlso(each, first.size()) : change.apply(each));
-                if (each.hasSnapshotHeader()) {
-                    for (MetadataRecord added : first)
-                        reader.accept(added);
-                }
+            int added = 0;
+            for (MetadataRecord was : MetadataBatch.parseFrom(records).getRecordsList()) {
+                List<MetadataRecord> now = was.hasSnapshotFooter() ? List.of(countingAlso(was, added))
+                        : change.apply(was);
+                for (MetadataRecord each : now)
+                    reader.accept(each);
+                added += now.size() - 1;
             }
             return reader.finish();
         } catch (InvalidProtocolBufferException | MalformedSnapshot e) {

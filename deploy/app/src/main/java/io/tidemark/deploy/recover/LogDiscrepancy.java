@@ -13,6 +13,10 @@ enum LogDiscrepancy {
             "Topics stay deleted, but some logs suggest an undelete. If you need them, undelete them before you confirm"),
     NEW_PARTITION("newPartition", "Partitions that only the logs know are served again"),
 
+    TIERED("tiered",
+            "Topics have segments in remote storage, and use it again with unlimited retention. Set their retention"
+                    + " and their local retention"),
+
     MOVED("moved", "Partitions get the replicas where their logs are"),
 
     REASSIGNING("reassigning", "Reassignments are stopped with both old and new replicas. Run them again"),

@@ -1,10 +1,14 @@
 package io.tidemark.deploy.recover;
 
+import io.tidemark.broker.catalog.UploadedTopics;
 import io.tidemark.broker.recovery.RecoveryFiles;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.IoReason;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.inspect.LoadedMetadata;
 import io.tidemark.controller.inspect.UnreadableMetadata;
@@ -24,15 +28,17 @@ import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a node's directories into its {@link RecoveryReport}, once. Changes nothing. */
+/** Reads a node's directories and its remote storage into its {@link RecoveryReport}, once. Changes nothing. */
 final class NodeInspection {
     private final Disk disk;
     private final NodeConfig config;
     private final SortedSet<String> clusterIds = new TreeSet<>();
     private final List<FoundMetadata> found = new ArrayList<>();
     private final List<StoredLog> logs = new ArrayList<>();
+    private final List<FoundTransactions> transactions = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     NodeInspection(Disk disk, NodeConfig config) {
@@ -55,7 +61,24 @@ final class NodeInspection {
                 RecoveryFiles.recoveryId(disk, directories),
                 config.roles().contains(NodeConfig.Role.CONTROLLER) ? FirstSnapshot.voter(config, directoryId)
                         : null,
-                newest(), logs, problems);
+                newest(), logs, transactions, uploadedTopics(), problems);
+    }
+
+    /** A store that is away does not keep the cluster from serving. */
+    private List<Uuid> uploadedTopics() throws CommandException {
+        if (logs.isEmpty() || !UploadedTopics.hasStore(config))
+            return List.of();
+        FoundMetadata metadata = newest();
+        try {
+            return new UploadedTopics(config, disk, SystemClock.INSTANCE, SystemRandomness.INSTANCE)
+                    .unknownTo(metadata == null ? ClusterImage.EMPTY : metadata.image(), logs);
+        } catch (IOException e) {
+            problems.add("The remote storage was not read (" + IoReason.of(e)
+                    + "). Repeat --prepare when it works."
+                    + " Otherwise a topic that has got remote.storage.enable lately hides its remote records until"
+                    + " you set that again.");
+            return List.of();
+        }
     }
 
     private @Nullable FoundMetadata newest() throws CommandException {
@@ -80,13 +103,21 @@ final class NodeInspection {
         if (identity != null && !identity.isCopy())
             clusterIds.add(identity.clusterId());
         if (config.roles().contains(NodeConfig.Role.BROKER))
-            logs.addAll(StoredLog.allIn(disk, directory, problems::add));
+            readLogs(directory);
         Path copy = directory.resolve(RecoveryFiles.METADATA_COPY);
         try {
             if (disk.exists(copy))
                 add(copy, disk.modifiedMs(copy), ImageFile.read(disk, copy));
         } catch (MalformedImageFile e) {
             problems.add("A copy of the metadata is not used: " + e.getMessage() + ".");
+        }
+    }
+
+    private void readLogs(Path directory) throws IOException {
+        for (StoredLog each : StoredLog.allIn(disk, directory, problems::add)) {
+            logs.add(each);
+            if (each.id().topic().equals(Topic.TRANSACTION_STATE_TOPIC_NAME))
+                transactions.add(new TransactionLogScan().read(disk, directory, each, problems::add));
         }
     }
 

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -40,13 +41,28 @@ final class RecoveryPlan {
         this.reports = reports;
         topics = new TopicReconciliation(reports);
         id = reports.recoveryId();
-        ClusterImage revised = FoundMetadata
-                .of(Path.of(reports.metadata().origin()), reports.metadata().writtenMs(), topics.image())
-                .image(topics.deletedAdditions(), this::revise);
+        ClusterImage reconciled = withTiering(reconciled());
+        image = reconciled.replay(new MissedMarkers(reports, reconciled).records(), id).after();
+    }
+
+    private ClusterImage reconciled() throws CommandException {
+        ClusterImage revised = snapshot(topics.image()).image(each -> each.hasSnapshotHeader()
+                ? Stream.concat(Stream.of(revise(each)), topics.deletedAdditions().stream()).toList()
+                : List.of(revise(each)));
         List<MetadataRecord.Builder> additions = new ArrayList<>(topics.additions());
         reports.voters().forEach(each -> additions.add(MetadataRecord.newBuilder().setVoterAdded(each)));
         additions.addAll(List.of(barrier(), producerIds(), unconfirmed()));
-        image = revised.replay(additions.stream().map(MetadataRecord.Builder::build).toList(), id).after();
+        return revised.replay(additions.stream().map(MetadataRecord.Builder::build).toList(), id).after();
+    }
+
+    private ClusterImage withTiering(ClusterImage reconciled) throws CommandException {
+        MissedTiering tiering = new MissedTiering(reports, reconciled);
+        tiering.topics().forEach(each -> topics.note(LogDiscrepancy.TIERED, each));
+        return snapshot(reconciled).image(tiering::revise).replay(tiering.records(), id).after();
+    }
+
+    private FoundMetadata snapshot(ClusterImage of) {
+        return FoundMetadata.of(Path.of(reports.metadata().origin()), reports.metadata().writtenMs(), of);
     }
 
     long id() {

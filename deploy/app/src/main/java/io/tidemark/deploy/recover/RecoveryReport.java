@@ -3,9 +3,11 @@ package io.tidemark.deploy.recover;
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
+import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.metadata.record.VoterAdded;
 import io.tidemark.common.port.Disk;
 import io.tidemark.controller.storage.SecretFiles;
+import io.tidemark.deploy.recover.FoundTransactions.IncompleteTransaction;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.StoredLog;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +31,13 @@ import org.jspecify.annotations.Nullable;
  * @param recoveryId the last recovery that the node has seen
  * @param voter a controller's identity in the new quorum; null for a node that is only a broker
  * @param metadata the newest that the node has; null if it has none
+ * @param uploadedTopics those with segments in remote storage, although the node's metadata does not enable it
  * @param problems sentences about what could not be read
  */
 record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recoveryId,
         @Nullable VoterAdded voter,
-        @Nullable FoundMetadata metadata, List<StoredLog> logs, List<String> problems) {
+        @Nullable FoundMetadata metadata, List<StoredLog> logs, List<FoundTransactions> transactions,
+        List<Uuid> uploadedTopics, List<String> problems) {
     private static final int VERSION = 1;
 
     /** A partition takes about 50 bytes, and a log 45 and its topic's name. */
@@ -87,11 +92,22 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
                     .int32(metadata.epoch()).int64(metadata.endOffset())
                     .compactArray(metadata.voters(), out::uuid)
                     .bytes(metadata.records());
-        out.compactArray(logs, log -> out.uuid(log.id().topicId()).int32(log.id().partition())
-                .compactString(log.id().topic()).int32(log.lastEpoch()).int64(log.endOffset())
-                .int32(log.highestEpoch())
-                .int64(log.highestProducerId()).int8(log.isKept() ? 1 : 0));
-        return out.compactStrings(problems).written();
+        return out.compactArray(logs, each -> encode(each, out))
+                .compactArray(transactions, each -> encode(each, out))
+                .compactArray(uploadedTopics, out::uuid).compactStrings(problems).written();
+    }
+
+    private static void encode(StoredLog log, FieldWriter out) {
+        out.uuid(log.id().topicId()).int32(log.id().partition()).compactString(log.id().topic())
+                .int32(log.lastEpoch()).int64(log.endOffset()).int32(log.highestEpoch())
+                .int64(log.highestProducerId()).int8(log.isKept() ? 1 : 0);
+    }
+
+    private static void encode(FoundTransactions found, FieldWriter out) {
+        encode(found.log(), out);
+        out.compactArray(found.open(),
+                each -> out.int64(each.producerId()).int64(each.startMs()).compactStrings(each.topics()));
+        out.compactArray(found.markerCopies(), each -> out.bytes(each.toByteString()));
     }
 
     private static RecoveryReport decode(FieldReader in) throws IOException {
@@ -99,12 +115,28 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
         return new RecoveryReport(in.int32(), in.compactString(), in.int8() != 0, in.int64(),
                 voter.isEmpty() ? null : VoterAdded.parseFrom(voter),
                 in.int8() == 0 ? null : decodeMetadata(in),
-                in.compactArray(() -> decodeLog(in)), in.compactArray(in::compactString));
+                in.compactArray(() -> decodeLog(in)), decodeTransactions(in), in.compactArray(in::uuid),
+                in.compactArray(in::compactString));
     }
 
     private static FoundMetadata decodeMetadata(FieldReader in) {
         return new FoundMetadata(in.compactString(), in.int64(), in.int64(), in.int32(), in.int64(),
                 in.compactArray(in::uuid), in.byteString());
+    }
+
+    private static List<FoundTransactions> decodeTransactions(FieldReader in) throws IOException {
+        List<FoundTransactions> found = new ArrayList<>();
+        for (int left = in.compactCount(); left > 0; left--) {
+            StoredLog log = decodeLog(in);
+            List<IncompleteTransaction> open = in.compactArray(
+                    () -> new IncompleteTransaction(in.int64(), in.int64(),
+                            in.compactArray(in::compactString)));
+            List<TopicHistory> copies = new ArrayList<>();
+            for (ByteString each : in.compactArray(in::byteString))
+                copies.add(TopicHistory.parseFrom(each));
+            found.add(new FoundTransactions(log, open, copies));
+        }
+        return found;
     }
 
     private static StoredLog decodeLog(FieldReader in) {

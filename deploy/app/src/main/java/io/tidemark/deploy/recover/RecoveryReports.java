@@ -17,7 +17,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -44,7 +43,7 @@ final class RecoveryReports {
                 .max(Comparator.comparing(each -> Objects.requireNonNull(each.metadata()),
                         FoundMetadata.BY_PROGRESS))
                 .orElseThrow(this::withoutMetadata);
-        image = metadata().image(UnaryOperator.identity());
+        image = metadata().image();
         requireOneCluster();
         requireAllNodes();
         Optional<String> unsupported = KnownFeatures.refusalOfController(source.nodeId(), KnownFeatures.ALL,
@@ -84,6 +83,10 @@ final class RecoveryReports {
 
     Stream<StoredLog> logs() {
         return all().stream().flatMap(each -> each.logs().stream());
+    }
+
+    Stream<FoundTransactions> transactions() {
+        return all().stream().flatMap(each -> each.transactions().stream());
     }
 
     List<String> problems() {

@@ -75,6 +75,10 @@ record RecoveryResult(String clusterId, long recoveryId, int sourceNode, String 
                     + " were not read. Newer metadata"
                     + " there is not used, and logs that this metadata does not assign to them are not served: prefer"
                     + " --reports. Partitions wait for their replicas there, unless --without names the node.");
+        if (!reports.unreported().isEmpty() && !reports.image().deletions().keptById().isEmpty())
+            warnings.add(
+                    "Transactions that are open in deleted topics are aborted there if only those disks have"
+                            + " their outcomes.");
         reports.image().mirrors().all().stream().filter(each -> !each.getEnded()).forEach(each -> warnings
                 .add("Mirror '" + each.getName()
                         + "' is paused. Resume it, unless it has been promoted since."));

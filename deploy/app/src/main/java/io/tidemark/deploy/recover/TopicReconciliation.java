@@ -254,7 +254,7 @@ final class TopicReconciliation {
         }
     }
 
-    private void note(LogDiscrepancy kind, String subject) {
+    void note(LogDiscrepancy kind, String subject) {
         discrepancies.computeIfAbsent(kind, _ -> new ArrayList<>()).add(subject);
     }
 }

@@ -5,9 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.broker.recovery.RecoveryFiles;
+import io.tidemark.broker.transaction.state.StoredProducer;
+import io.tidemark.broker.transaction.state.StoredTransaction;
+import io.tidemark.broker.transaction.state.TransactionLogFormat;
+import io.tidemark.broker.transaction.state.TransactionRecord;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.QuorumRecovery;
+import io.tidemark.common.metadata.record.MarkerKept;
+import io.tidemark.common.metadata.record.PastDeletion;
 import io.tidemark.common.port.Disk;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.inspect.LoadedMetadata;
@@ -22,6 +29,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -37,6 +48,12 @@ class NodeRecoveryTest {
     private static final Path SNAPSHOT = Path.of("snapshots/snapshot_19");
     private static final Path REPORTS = Path.of("/reports");
     private static final Set<Integer> GONE = Set.of(2, 3);
+
+    private static final String TRANSACTIONS = "__transaction_state-0/00000000000000000000.log";
+    private static final String WITH_STORE = """
+            remote.log.storage.system.enable=true
+            remote.log.storage.url=file:///remote
+            """;
 
     private SimulatedDisk disk;
     private NodeRecovery recovery;
@@ -57,12 +74,16 @@ class NodeRecoveryTest {
         file("t-0/00000000000000000000.index").write("a torn index");
         file("t-0/00000000000000000001.log").write("");
         disk.syncEverything();
-        recovery = new NodeRecovery(disk,
+        recovery = recoveryWith("");
+    }
+
+    private NodeRecovery recoveryWith(String more) throws Exception {
+        return new NodeRecovery(disk,
                 new ConfigLoader(disk, Path.of("/"), Map.of()).parse(StandardCharsets.UTF_8.encode("""
                         node.id=1
                         log.dirs=/data
                         controller.quorum.voters=1@one.invalid:9093,2@two.invalid:9093,3@three.invalid:9093
-                        """)).config(), new SeededRandomness(seed));
+                        """ + more)).config(), new SeededRandomness(1));
     }
 
     @ParameterizedTest
@@ -138,6 +159,90 @@ class NodeRecoveryTest {
 
         ImageFile.write(disk, DATA.resolve(RecoveryFiles.METADATA_COPY), RecoveryPlanTest.STALE);
         assertThat(recovery.recover(null, GONE, false).source()).endsWith(RecoveryFiles.METADATA_COPY);
+    }
+
+    @Test
+    void theCoordinatorsLogRestoresMarkersAndShowsOpenTransactions() throws Exception {
+        writeTransactions(Stream.of(new TransactionRecord("a", open(1)), new TransactionRecord("b", open(2)),
+                markerCopy(3), new TransactionRecord("a", open(1).complete(0))));
+
+        assertThat(recoverWithReport().warnings()).isEmpty();
+
+        PastDeletion deletion = imageIn(LOG).deletions().of(RecoveryPlanTest.TOPIC).getFirst();
+        assertThat(deletion.getMarkersList()).map(MarkerKept::getProducerId).containsExactly(3L);
+        assertThat(deletion.getAwaited().getProducerIdsList()).containsExactly(2L);
+    }
+
+    @Test
+    void aReportHasABoundedNumberOfMarkers() throws Exception {
+        writeTransactions(IntStream.rangeClosed(0, TransactionLogScan.MAX_COPIES)
+                .mapToObj(NodeRecoveryTest::markerCopy));
+
+        recovery.prepare(REPORTS);
+
+        assertThat(RecoveryReport.readAll(disk, REPORTS).getFirst().transactions().getFirst().markerCopies())
+                .hasSize(TransactionLogScan.MAX_COPIES).first().isEqualTo(markerCopy(1).markerCopy());
+    }
+
+    @Test
+    void aDamagedLogOfACoordinatorIsNamed() throws Exception {
+        writeTransactions(Stream.of(markerCopy(3)));
+        disk.flipBit(DATA.resolve(TRANSACTIONS), 90);
+
+        assertThat(recoverWithReport().warnings()).singleElement().asString().contains(TRANSACTIONS,
+                "damaged");
+    }
+
+    @Test
+    void aTopicWithRemoteSegmentsIsTieredAgainAndLosesNoneToItsFormerRetention() throws Exception {
+        Path folder = Path.of("/remote/topics/t/" + RecoveryPlanTest.TOPIC + "/0");
+        disk.createDirectories(folder);
+        recovery = recoveryWith(WITH_STORE);
+        new AtomicFile(disk, folder.resolve("owner")).write("a claim");
+        assertThat(recovery.recover(null, GONE, true).differences())
+                .noneMatch(each -> each.code().equals("tiered"));
+
+        new AtomicFile(disk, folder.resolve("00000000000000000000-7-0000abcd.log")).write("records");
+
+        assertThat(recoverWithReport().differences()).anyMatch(each -> each.code().equals("tiered"));
+        assertThat(imageIn(LOG).configs().of(ConfigResource.topic("t")).values())
+                .isEqualTo(Map.of("remote.storage.enable", "true", "retention.ms", "-1", "retention.bytes",
+                        "-1"));
+    }
+
+    @Test
+    void anEmptyMountPointIsNotTakenForTheStore() throws Exception {
+        disk.createDirectories(Path.of("/remote"));
+        recovery = recoveryWith(WITH_STORE);
+        file("remote-storage.json").write("""
+                {"format": 1, "storeId": "ours", "writerId": "w", "mayInitialize": false, "runs": []}""");
+
+        assertThat(recoverWithReport().warnings()).singleElement().asString()
+                .contains("not the one that this broker has used", "remote.storage.enable");
+    }
+
+    private RecoveryResult recoverWithReport() throws Exception {
+        recovery.prepare(REPORTS);
+        return recovery.recover(REPORTS, GONE, false);
+    }
+
+    private static StoredTransaction open(long producerId) {
+        return StoredTransaction.empty(StoredProducer.of(producerId), 1_000, 0)
+                .with(List.of(new TopicPartition("t", 0)), (short) 0, 0);
+    }
+
+    private static TransactionRecord markerCopy(long producerId) {
+        return TransactionRecord.copyOf(RecoveryPlanTest.markerCopy(7, producerId));
+    }
+
+    private void writeTransactions(Stream<TransactionRecord> records) throws Exception {
+        TransactionLogFormat format = new TransactionLogFormat();
+        disk.createDirectories(DATA.resolve("__transaction_state-0"));
+        file("__transaction_state-0/partition.metadata").write("version: 0\ntopic_id: " + new Uuid(7, 7));
+        file(TRANSACTIONS).write(MemoryRecords.withRecords(Compression.NONE, records
+                .map(each -> new SimpleRecord(0, format.key(each), format.value(each)))
+                .toArray(SimpleRecord[]::new))
+                .buffer());
     }
 
     private void assertRecovered() throws Exception {

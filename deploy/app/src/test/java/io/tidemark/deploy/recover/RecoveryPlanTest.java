@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.ConfigResourceType;
+import io.tidemark.common.metadata.record.MarkerKept;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.PastDeletion;
+import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.metadata.record.TopicPurged;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.deploy.recover.FoundTransactions.IncompleteTransaction;
 import io.tidemark.replication.directory.StoredLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -40,6 +47,8 @@ class RecoveryPlanTest {
 
     private static final Uuid OTHER = new Uuid(6, 6);
 
+    private final Map<Integer, List<FoundTransactions>> transactions = new HashMap<>();
+    private final List<Uuid> uploaded = new ArrayList<>();
     private final Map<Integer, ClusterImage> images = new HashMap<>(Map.of(1, STALE));
     private final Map<Integer, List<StoredLog>> logs = new TreeMap<>(
             Map.of(1, new ArrayList<>(), 2, new ArrayList<>(), 3, new ArrayList<>()));
@@ -261,6 +270,117 @@ class RecoveryPlanTest {
         assertThatThrownBy(() -> plan()).hasMessageContaining("no voter in common");
     }
 
+    @Test
+    void aLaterTransactionDoesNotReplaceTheCopyOfAMarker() throws Exception {
+        images.put(1, STALE.replay(Events.featureLevel("metadata.version", 4)));
+        keptLog("t", TOPIC, 0, 1, 2);
+        coordinator(1, 10, List.of(markerCopy(4, 7)), open(7, 0), open(8, 0));
+
+        List<PastDeletion> deletions = plan().image().deletions().of(TOPIC);
+
+        assertThat(deletions).map(PastDeletion::getLeaderEpoch).containsExactly(0, 4,
+                TopicReconciliation.EPOCH_GAP);
+        assertThat(deletions.get(1).getMarkersList()).map(MarkerKept::getProducerId).containsExactly(7L);
+        assertThat(deletions.subList(0, 2)).map(each -> each.getAwaited().getProducerIdsList())
+                .containsOnly(List.of(8L));
+    }
+
+    @Test
+    void onlyTheLongestLogOfACoordinatorShowsWhatIsOpen() throws Exception {
+        images.put(1, STALE.replay(Events.topicKept(TOPIC, 1)));
+        coordinator(1, 10, List.of(), open(7, 0));
+        coordinator(2, 11, List.of(), open(8, 0));
+        assertThat(awaited()).containsExactly(8L);
+
+        images.put(1, plan().image());
+        coordinator(2, 12, List.of(), open(7, 0), open(8, 0));
+        assertThat(awaited()).as("after a second recovery").containsExactly(8L);
+    }
+
+    @Test
+    void aTransactionInANamesakeIsNotAwaitedIfACopyMayHaveExpired() throws Exception {
+        images.put(1, STALE.replay(Events.topicKept(TOPIC, 0)));
+        coordinator(1, 10, List.of(), open(7, MissedMarkers.COPY_LIFETIME_MS),
+                open(8, MissedMarkers.COPY_LIFETIME_MS + 1));
+        assertThat(awaited()).containsExactly(7L, 8L);
+
+        log("t", OTHER, 0, 0, 3);
+        assertThat(awaited()).containsExactly(7L);
+    }
+
+    @Test
+    void aDeletionThatOneBrokerHasSeenEndsOnlyEarlierTransactions() throws Exception {
+        log("t", TOPIC, 0, 0, 1);
+        log("t", TOPIC, 1, 5_000, 1);
+        assertThat(plan().image().deletions().of(TOPIC)).isEmpty();
+
+        keptLog("t", TOPIC, 0, 2);
+        ClusterImage image = plan().image();
+
+        assertThat(image.deletions().of(TOPIC)).singleElement().matches(PastDeletion::hasAwaited)
+                .returns(5_000, PastDeletion::getLeaderEpoch).returns(2, PastDeletion::getPartitions);
+        assertThat(partition(image, TOPIC, 0)).returns(5_001, PartitionImage::leaderEpoch)
+                .matches(PartitionImage::isLastLeaderUnknown);
+    }
+
+    @Test
+    void copiesLeaveTheHistoryOfATopicBounded() throws Exception {
+        coordinator(1, 10, IntStream.rangeClosed(0, DeletionsImage.MAX_DELETIONS_OF_A_TOPIC)
+                .mapToObj(epoch -> markerCopy(epoch, 7)).toList());
+
+        assertThat(plan().image().deletions().of(TOPIC)).hasSize(DeletionsImage.MAX_DELETIONS_OF_A_TOPIC)
+                .map(PastDeletion::getLeaderEpoch).startsWith(1);
+    }
+
+    @Test
+    void aDeletedTopicWithRemoteSegmentsIsTieredAndItsNamesakeIsNot() throws Exception {
+        images.put(1, STALE.replay(Events.topicKept(TOPIC, 1)));
+        log("t", OTHER, 0, 0, 3);
+        uploaded.add(TOPIC);
+
+        RecoveryPlan plan = plan();
+
+        assertThat(plan.discrepancies()).containsEntry(LogDiscrepancy.TIERED, List.of("deleted t"));
+        assertThat(plan.image().deletions().kept().getFirst().config().values())
+                .containsEntry("remote.storage.enable", "true");
+        assertThat(plan.image().configs().of(ConfigResource.topic("t")).values())
+                .doesNotContainKey("remote.storage.enable");
+    }
+
+    @Test
+    void aTopicThatIsKnownToBeTieredKeepsItsConfigs() throws Exception {
+        Map<String, String> configs = Map.of("remote.storage.enable", "true", "retention.ms", "5");
+        images.put(1, STALE.replay(Events.config(ConfigResourceType.TOPIC, "t", configs)));
+        uploaded.add(TOPIC);
+
+        assertThat(plan().image().configs().of(ConfigResource.topic("t")).values()).isEqualTo(configs);
+    }
+
+    static TopicHistory markerCopy(int leaderEpoch, long producerId) {
+        return TopicHistory.newBuilder().setTopicId(UuidValues.of(TOPIC))
+                .addDeletions(PastDeletion.newBuilder().setName("t").setPartitions(1)
+                        .setLeaderEpoch(leaderEpoch)
+                        .addMarkers(MarkerKept.newBuilder().setProducerId(producerId).setCommit(true)))
+                .build();
+    }
+
+    private static IncompleteTransaction open(long producerId, long startMs) {
+        return new IncompleteTransaction(producerId, startMs, List.of("t"));
+    }
+
+    private void coordinator(int broker, long endOffset, List<TopicHistory> copies,
+            IncompleteTransaction... open) {
+        TopicIdPartition id = new TopicIdPartition(new Uuid(7, 7), 0, "__transaction_state");
+        transactions.put(broker,
+                List.of(new FoundTransactions(new StoredLog(id, 0, endOffset, 0, -1, false), List.of(open),
+                        copies)));
+    }
+
+    private List<Long> awaited() throws CommandException {
+        return plan().image().deletions().of(TOPIC).stream()
+                .flatMap(each -> each.getAwaited().getProducerIdsList().stream()).distinct().toList();
+    }
+
     private void log(String topic, Uuid id, int partition, int epoch, int... brokers) {
         for (int each : brokers)
             logsOf(each).add(
@@ -285,7 +405,8 @@ class RecoveryPlanTest {
         ClusterImage image = images.get(node);
         return new RecoveryReport(node, "ours", true, QuorumRecovery.NONE,
                 Events.voterAdded(node, new Uuid(9, node)).getVoterAdded(),
-                image == null ? null : FoundMetadata.of(Path.of("/data"), 0, image), logsOf(node), List.of());
+                image == null ? null : FoundMetadata.of(Path.of("/data"), 0, image), logsOf(node),
+                transactions.getOrDefault(node, List.of()), uploaded, List.of());
     }
 
     static PartitionImage partition(ClusterImage image, Uuid topicId, int number) {

@@ -29,7 +29,7 @@ public final class ObjectNames {
     static final String OWNER = "owner";
     static final String MANIFEST = "manifest-";
     static final String DIVERGED = "diverged-";
-    static final String LOG = ".log";
+    public static final String LOG = ".log";
     static final String INDEX = ".index";
     static final String PRODUCERS = ".snapshot";
 

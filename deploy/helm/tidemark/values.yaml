@@ -120,6 +120,9 @@ networkPolicy:
   clientsFrom: []             # by default everyone
   metricsFrom: []             # by default everyone, but no one if auth is enabled
 
+# Keeps the pods up without their nodes, for the recovery of a lost quorum: see docs/operations/quorum-recovery.md.
+quorumRecovery: false
+
 disruptionBudget:
   enabled: true
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Starts the pod's node with the settings that differ between pods. Arguments go to "tidemark node", such as --check.
+# After the word "recover", they go to "tidemark quorum recover".
 set -euo pipefail
 
 # The volume outlasts the release, and with it all that guard.sh compares.
@@ -45,7 +46,17 @@ if [[ -v ZONE ]]; then
   settings+=("broker.rack=${ZONE:?the pod has no zone. Before Kubernetes 1.35, racks.enabled needs racks.kubectlImage.}")
 fi
 
+command=(node)
+if [[ ${1-} == recover ]]; then
+  command=(quorum recover)
+  shift
+elif (($# == 0)) && [[ -e ${0%/*}/quorum-recovery ]]; then
+  echo "The node does not start while the value quorumRecovery is set."
+  trap 'exit 0' TERM # A container's first process has no default action.
+  while [[ -e ${0%/*}/quorum-recovery ]]; do sleep 1; done
+fi
+
 export TIDEMARK_OPTS="${KAFKA_HEAP_OPTS:-} ${TIDEMARK_OPTS:-}"
 IFS=,
 settings+=("node.id=$id" "process.roles=${roles[*]}" "listeners=${listeners[*]}" "advertised.listeners=${advertised[*]}")
-exec tidemark node "${0%/*}/$COMPONENT.properties" "${settings[@]/#/--override=}" "$@"
+exec tidemark "${command[@]}" "${0%/*}/$COMPONENT.properties" "${settings[@]/#/--override=}" "$@"

@@ -67,7 +67,7 @@ spec:
     namespace: {{ quote .Release.Namespace }}
     parameterNotFoundAction: Allow
   validationActions: [Audit]
-{{- if not .Values.pods.allowUnsafeRollout }}
+{{- if not (or .Values.pods.allowUnsafeRollout .Values.quorumRecovery) }}
 {{- $policy = printf "%s.%s.rollout" $name .Release.Namespace }}
 ---
 # The StatefulSet's controller repeats a deletion that was refused, so the rolling update continues by itself.

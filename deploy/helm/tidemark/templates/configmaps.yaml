@@ -7,6 +7,9 @@ data:
   {{- end }}
   admin.properties: | {{- include "tidemark.adminProperties" . | nindent 4 }}
   logins: {{ if .Values.auth.enabled }}required{{ else if .Values.auth.allowRemoval }}removed{{ else }}none{{ end }}
+  {{- if .Values.quorumRecovery }}
+  quorum-recovery: "true"
+  {{- end }}
   start.sh: | {{- .Files.Get "files/start.sh" | trim | nindent 4 }}
   declared.sh: {{ include "tidemark.declared" . | toJson }}
 ---

@@ -6,6 +6,10 @@
 {{- if not .Values.pods.allowUnsafeRollout }}
 {{- $_ := set $jobs "rollout" "pre-upgrade" }}
 {{- end }}
+{{- /* The other Jobs need running nodes, or would keep them running. */}}
+{{- if .Values.quorumRecovery }}
+{{- $jobs = pick $jobs "guard" }}
+{{- end }}
 {{- range $script, $events := $jobs }}
 ---
 apiVersion: batch/v1

@@ -89,6 +89,7 @@ spec:
             {{- if $isBroker }}
             - {name: clients, containerPort: 9092}
             {{- end }}
+          {{- if not $.Values.quorumRecovery }}
           # A node is live while it recovers its logs or waits for others, however long that takes.
           startupProbe:
             httpGet: {path: /health/live, port: metrics}
@@ -100,6 +101,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
+          {{- end }}
           readinessProbe:
             httpGet: {path: /health/ready, port: metrics}
             periodSeconds: 3

@@ -140,6 +140,23 @@ class ChartScriptsTest {
     }
 
     @Test
+    void duringARecoveryTheNodeWaitsAndTheCommandGetsItsSettings() throws Exception {
+        RenderedChart chart = RenderedChart.of("plain", "--set=quorumRecovery=true");
+        chart.mount(directory);
+        Map<String, String> variables = RenderedChart.variables(chart.get("StatefulSet", "tidemark"));
+        variables.putAll(Map.of("VOLUME", directory.toString(), "POD_NAME", "tidemark-1"));
+        String script = directory + "/start.sh";
+
+        assertThat(RenderedChart.bash(directory, PRINTS_ARGUMENTS, variables, script, "recover", "--yes")
+                .successfulOutput().lines()).startsWith("quorum", "recover", directory + "/broker.properties")
+                .contains("--override=node.id=1").endsWith("--yes");
+        // The value is removed during the first pause.
+        assertThat(RenderedChart.bash(directory, PRINTS_ARGUMENTS, variables, "-c",
+                "sleep() { echo waited; rm \"$VOLUME/quorum-recovery\"; }; source \"$0\"", script)
+                .successfulOutput().lines()).containsSequence("waited", "node");
+    }
+
+    @Test
     void theHeapIsSetAsInTheImage() throws Exception {
         RenderedChart chart = RenderedChart.of("plain",
                 "--set=pods.extraEnv[0].name=KAFKA_HEAP_OPTS,pods.extraEnv[0].value=-Xmx1g");

@@ -81,6 +81,17 @@ class ChartTemplatesTest {
     }
 
     @Test
+    void duringARecoveryNoProbeJobOrPolicyNeedsARunningNode() throws Exception {
+        RenderedChart chart = RenderedChart.of("separate",
+                "--set=quorumRecovery=true,topics[0].name=new,topics[0].partitions=1");
+
+        assertThat(chart.all("StatefulSet")).hasSize(2).allSatisfy(each -> assertThat(each.toString())
+                .contains("readinessProbe").doesNotContain("startupProbe", "livenessProbe"));
+        assertThat(chart.all("Job")).containsExactly(chart.get("Job", "tidemark-guard"));
+        assertThat(chart.objects()).noneMatch(each -> each.at("/metadata/name").asText().contains("rollout"));
+    }
+
+    @Test
     void aSharedIssuerSignsOnlyWhatClientsSee() throws Exception {
         RenderedChart chart = RenderedChart.of("operators");
 

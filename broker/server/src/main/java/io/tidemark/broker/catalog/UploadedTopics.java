@@ -45,7 +45,7 @@ public record UploadedTopics(NodeConfig config, Disk disk, Clock clock, Randomne
             if (topic == null || !(kept == null ? settings.of(topic.name()) : settings.of(kept))
                     .get(TopicKeys.REMOTE_STORAGE_ENABLE))
                 candidates.put(ObjectNames.folderOf(
-                        topic != null && each.isKept() ? topic.name() : each.id().topic(), id), id);
+                        topic != null ? topic.originalName() : each.id().topic(), id), id);
         }
         return withSegments(candidates);
     }

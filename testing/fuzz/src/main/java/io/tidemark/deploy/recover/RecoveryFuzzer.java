@@ -9,6 +9,8 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.TopicHistory;
+import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.port.Disk;
 import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.controller.storage.MalformedImageFile;
@@ -105,7 +107,15 @@ public final class RecoveryFuzzer implements FuzzTarget {
                 FoundMetadata.of(FILE, 0, image),
                 List.of(log(RecoveryPlanTest.TOPIC, "t", false), log(DELETED, "d", true),
                         log(new Uuid(6, 7), "n", false)),
-                List.of());
+                List.of(new FoundTransactions(log(new Uuid(6, 8), "__transaction_state", false),
+                        List.of(new FoundTransactions.IncompleteTransaction(7, 1, List.of("d"))), List.of(markerCopy()))),
+                List.of(DELETED), List.of());
+    }
+
+    private static TopicHistory markerCopy() {
+        TopicHistory.Builder copy = TopicHistory.newBuilder().setTopicId(UuidValues.of(DELETED));
+        copy.addDeletionsBuilder().setName("d").setAtMs(1).setPartitions(1).addMarkersBuilder().setProducerId(8).setCommit(true);
+        return copy.build();
     }
 
     private static StoredLog log(Uuid id, String topic, boolean isKept) {

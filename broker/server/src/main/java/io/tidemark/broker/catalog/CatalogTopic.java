@@ -7,10 +7,12 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.replication.objectstore.JsonObject;
 import io.tidemark.replication.tier.ObjectNames;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +24,7 @@ import org.apache.kafka.common.internals.Topic;
  *
  * @param originalName the name of its folder. Earlier releases know no other, and restore the topic under this one
  * @param renamedTo the name under which it was undeleted; empty if it has its original one
+ * @param deletedAt when it was deleted, while its cluster keeps it for an undelete; otherwise empty
  * @param clusterId the cluster that has written this
  * @param leaderEpoch the greatest leader epoch of a partition then. A restored topic begins with a later one, so its
  *     former cluster leaves this object alone
@@ -30,7 +33,7 @@ import org.apache.kafka.common.internals.Topic;
  * @param effective the values that decide which records are kept and copied, also where they are defaults of the brokers
  */
 public record CatalogTopic(int format, @JsonProperty("name") String originalName,
-        @JsonObject.EmptyIfAbsent String renamedTo, String id, String clusterId, int leaderEpoch,
+        @JsonObject.EmptyIfAbsent String renamedTo, @JsonObject.EmptyIfAbsent String deletedAt, String id, String clusterId, int leaderEpoch,
         long metadataOffset,
         int partitions, int replicationFactor, Map<String, String> configs, Map<String, String> effective) {
     private static final List<ConfigKey<?>> DECISIVE = List.of(TopicKeys.CLEANUP_POLICY,
@@ -54,11 +57,17 @@ public record CatalogTopic(int format, @JsonProperty("name") String originalName
         DECISIVE.forEach(key -> effective.put(key.name(), text(config, key)));
         PartitionImage first = topic.partitions().get(0);
         return new CatalogTopic(JsonObject.FORMAT, topic.originalName(),
-                topic.name().equals(topic.originalName()) ? "" : topic.name(),
+                topic.name().equals(topic.originalName()) ? "" : topic.name(), "",
                 topic.id().toString(), image.clusterId(),
                 leaderEpochOf(topic), image.endOffset(), topic.partitions().size(),
                 Math.max(1, first.replicas().size() - first.addingReplicas().size()),
                 image.configs().of(ConfigResource.topic(topic.name())).values(), effective);
+    }
+
+    /** Returns this description for the time after the topic's deletion. */
+    CatalogTopic deleted(KeptTopic kept, ClusterImage image) {
+        return new CatalogTopic(format, originalName, renamedTo, Instant.ofEpochMilli(kept.deletedAtMs()).toString(), id,
+                image.clusterId(), leaderEpochOf(kept.topic()), image.endOffset(), partitions, replicationFactor, configs, effective);
     }
 
     private static <T> String text(TopicConfig config, ConfigKey<T> key) {
@@ -95,7 +104,7 @@ public record CatalogTopic(int format, @JsonProperty("name") String originalName
     boolean supersedes(CatalogTopic stored) {
         boolean isNewer = leaderEpoch > stored.leaderEpoch
                 || (leaderEpoch == stored.leaderEpoch && metadataOffset >= stored.metadataOffset);
-        boolean isSame = clusterId.equals(stored.clusterId) && renamedTo.equals(stored.renamedTo)
+        boolean isSame = clusterId.equals(stored.clusterId) && renamedTo.equals(stored.renamedTo) && deletedAt.equals(stored.deletedAt)
                 && !RestoredTopic.isBetween(stored.leaderEpoch, leaderEpoch)
                 && partitions == stored.partitions && replicationFactor == stored.replicationFactor
                 && configs.equals(stored.configs) && effective.equals(stored.effective);

@@ -41,6 +41,8 @@ final class TopicPublisher {
         for (KeptTopic each : image.deletions().kept()) {
             if (settings.of(each).get(TopicKeys.REMOTE_STORAGE_ENABLE))
                 inUse.add(each.id().toString());
+            if (descriptions.isListed(each.id()) && !QuorumRecovery.isUnconfirmed(image))
+                markDeleted(each, image);
         }
         beat(new CatalogHeartbeat(JsonObject.FORMAT, image.clusterId(), nowMs, intervalMs, inUse));
     }
@@ -55,6 +57,12 @@ final class TopicPublisher {
                 && catalog.list(topic.folder()).isEmpty()) {
             catalog.store().delete(List.of(name));
         }
+    }
+
+    private void markDeleted(KeptTopic kept, ClusterImage image) throws IOException {
+        Optional<CatalogTopic> stored = descriptions.read(kept.id());
+        if (stored.isPresent())
+            publish(stored.get().deleted(kept, image));
     }
 
     /** A topic belongs to the cluster that owns its first partition. */

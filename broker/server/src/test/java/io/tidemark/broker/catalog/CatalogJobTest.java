@@ -350,6 +350,17 @@ class CatalogJobTest {
     }
 
     @Test
+    void aKeptTopicIsDescribedAsDeletedUntilItIsUndeleted() throws IOException {
+        Cluster cluster = describedWithASegment().apply(Events.topicKept(ORDERS, 1_000));
+        settle();
+        assertThat(topics()).extracting(CatalogTopic::deletedAt).containsExactly("1970-01-01T00:00:01Z");
+
+        cluster.apply(Events.topicUndeleted(ORDERS, "orders", 2_000));
+        settle();
+        assertThat(topics()).extracting(CatalogTopic::deletedAt).containsExactly("");
+    }
+
+    @Test
     void theDescriptionOfAnEarlierReleaseIsRead() throws IOException {
         put(Catalog.nameOf(ORDERS), """
                 {"format":1,"name":"orders","id":"%s","clusterId":"c","leaderEpoch":0,"metadataOffset":0,

@@ -72,10 +72,14 @@ final class RestoreCommand extends StoreCommand {
     private Set<CatalogTopic> chosen(StoredTopics stored) throws CommandException {
         Set<CatalogTopic> chosen = new LinkedHashSet<>();
         for (String each : named)
-            chosen.add(stored.named(each));
+            chosen.add(StoredTopics.toRestore(stored.all(), each));
         for (CatalogTopic each : named.isEmpty() ? stored.all() : List.<CatalogTopic>of()) {
-            if (each.usesStore() && !stored.isInCluster(each.topicId()) && !stored.isKept(each.topicId()))
-                chosen.add(stored.named(each.name()));
+            if (!each.usesStore() || stored.isInCluster(each.topicId()) || stored.isKept(each.topicId()))
+                continue;
+            if (each.deletedAt().isEmpty())
+                chosen.add(StoredTopics.toRestore(stored.all(), each.name()));
+            else
+                err().printf("Left out the deleted topic '%s'; 'tidemark tier restore %s' brings it back%n", each.name(), each.id());
         }
         for (CatalogTopic each : chosen) {
             if (stored.isKept(each.topicId()))

@@ -54,6 +54,16 @@ final class StoredTopics {
 
     /** Returns the topic with a name or an id. */
     CatalogTopic named(String nameOrId) throws CommandException {
+        return single(topics, nameOrId);
+    }
+
+    /** As {@link #named}, but a name means a deleted topic only if no other has it. */
+    static CatalogTopic toRestore(List<CatalogTopic> topics, String nameOrId) throws CommandException {
+        List<CatalogTopic> served = topics.stream().filter(each -> each.name().equals(nameOrId) && each.deletedAt().isEmpty()).toList();
+        return single(served.isEmpty() ? topics : served, nameOrId);
+    }
+
+    private static CatalogTopic single(List<CatalogTopic> topics, String nameOrId) throws CommandException {
         List<CatalogTopic> found = topics.stream()
                 .filter(each -> each.name().equals(nameOrId) || each.id().equals(nameOrId)).toList();
         if (found.isEmpty())

@@ -16,7 +16,7 @@ class GroupRestoreTest {
     private static final String ID = new Uuid(7, 7).toString();
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final List<TopicRestore> TOPICS = List.of(new TopicRestore(
-            new CatalogTopic(1, "orders", "", ID, "cluster", 0, 0, 1, 3, Map.of(), Map.of()),
+            new CatalogTopic(1, "orders", "", "", ID, "cluster", 0, 0, 1, 3, Map.of(), Map.of()),
             List.of(new TopicRestore.Extent(0, 100, 0)), 0, false));
 
     private static List<GroupRestore> restore(Commit... commits) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RenamedTopicTest {
     private static final Uuid ID = new Uuid(7, 7);
     private static final String FOLDER = ObjectNames.folderOf("orders", ID) + "0/";
-    private static final CatalogTopic DESCRIBED = new CatalogTopic(1, "orders", "old", ID.toString(),
+    private static final CatalogTopic DESCRIBED = new CatalogTopic(1, "orders", "old", "", ID.toString(),
             "cluster", 0,
             0, 1, 3, Map.of(), Map.of());
 

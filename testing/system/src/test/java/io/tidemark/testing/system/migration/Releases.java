@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Starts each node from an earlier release, or from this build once it is upgraded. */
-final class Releases implements NodeLauncher {
+public final class Releases implements NodeLauncher {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
     private static final String BUILD = """
             source scripts/lib/java.sh
@@ -30,11 +30,16 @@ final class Releases implements NodeLauncher {
 
     /** @param release a distribution's directory, or a commit, which is built once; empty for the previous release */
     Releases(String release, String address) throws Exception {
+        this.earlier = launcherOf(release);
+        this.address = address;
+    }
+
+    /** Returns {@code bin/tidemark} of a release, which is named as for the constructor. */
+    public static Path launcherOf(String release) throws Exception {
         Path root = Path.of(System.getProperty("tidemark.root", "../.."));
         Command.Ended built = Command.in(root, "bash", "-euc", BUILD, "upgrade", release).run(BUILD_TIMEOUT);
         assertThat(built.exitCode()).as(built.err()).isZero();
-        this.earlier = root.resolve(built.out().strip()).resolve("bin/tidemark");
-        this.address = address;
+        return root.resolve(built.out().strip()).resolve("bin/tidemark");
     }
 
     void upgrade(int node) {

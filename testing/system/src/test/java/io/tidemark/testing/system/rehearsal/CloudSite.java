@@ -63,15 +63,20 @@ final class CloudSite {
     }
 
     String bootstrapServers() {
-        return nodes().stream().map(node -> machines.address(node) + ":9092").collect(Collectors.joining(","));
+        return addresses(9092);
     }
 
-    /** Puts lines into a node's file, in the place of those with the same keys. */
+    String addresses(int port) {
+        return nodes().stream().map(node -> machines.address(node) + ":" + port).collect(Collectors.joining(","));
+    }
+
+    /** Puts lines into a node's file, in the place of those with the same keys. An empty value removes its key. */
     void configure(int node, String settings) throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(configFile(node)));
         for (String setting : settings.lines().toList()) {
             lines.removeIf(line -> line.startsWith(setting.substring(0, setting.indexOf('=') + 1)));
-            lines.add(setting);
+            if (!setting.endsWith("="))
+                lines.add(setting);
         }
         Files.write(configFile(node), lines);
     }

@@ -147,10 +147,7 @@ class RehearsalIT {
     @Order(4)
     void thursdayAddsANodeAndDrainsAnother() throws Exception {
         int old = shuffledNodes().getFirst();
-        new SiteSetup(shell).addNodes(List.of(NEW_NODE), stage.backupSettings() + """
-                process.roles=broker,controller
-                listeners=CLIENTS://:9092,BROKERS://:9094,CONTROLLER://%s:9093
-                """.formatted(stage.machines().address(NEW_NODE)));
+        new SiteSetup(shell).addController(NEW_NODE, stage.backupSettings());
         status.expect("controllerWithoutVote", "Controller " + NEW_NODE + " has no vote");
         shell.runOn(NEW_NODE, "quorum add --config FILE" + OperatorShell.AS_ADMIN);
         shell.run("quorum remove " + old);
@@ -213,7 +210,7 @@ class RehearsalIT {
         CloudSite second = stage.site("second");
         OperatorShell secondShell = new OperatorShell(second, stage.thisBuild(), journal);
         StatusCheck secondStatus = new StatusCheck(secondShell, journal);
-        new SiteSetup(secondShell).addNodes(List.of(5, 6, 7), stage.backupSettings() + "backup.interval.ms=0");
+        new SiteSetup(secondShell).formCluster(List.of(5, 6, 7), stage.backupSettings() + "backup.interval.ms=0");
         secondStatus.awaitHealthy();
         secondShell.run("backup restore --dry-run");
         secondShell.run("backup restore");
@@ -258,7 +255,7 @@ class RehearsalIT {
 
     private void startClusterAndLoad(boolean isPreviousRelease) throws Exception {
         SiteSetup setup = new SiteSetup(isPreviousRelease ? new OperatorShell(site, stage.previous(), journal) : shell);
-        setup.addNodes(List.of(1, 2, 3), isPreviousRelease ? "" : stage.backupSettings());
+        setup.formCluster(List.of(1, 2, 3), isPreviousRelease ? "" : stage.backupSettings());
         status.awaitHealthy();
         login = setup.provision(stage.topics());
         applications = new ShopApplications(login, journal);

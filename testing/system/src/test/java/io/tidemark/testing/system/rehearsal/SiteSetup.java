@@ -17,15 +17,31 @@ record SiteSetup(OperatorShell shell) {
             org.apache.kafka.common.security.plain.PlainLoginModule required user_%s="%s";
             """;
 
-    /** Writes the files of a site's first nodes or of further ones, and starts them. */
-    void addNodes(List<Integer> nodes, String moreSettings) throws Exception {
+    /** Writes the files of a site's first nodes, and starts them. */
+    void formCluster(List<Integer> nodes, String moreSettings) throws Exception {
+        writeFiles(nodes, moreSettings);
+        shell.site().start(nodes, shell.release());
+    }
+
+    /** Starts a further node that is a broker and a controller without a vote. */
+    void addController(int node, String moreSettings) throws Exception {
+        CloudSite site = shell.site();
+        writeFiles(List.of(node), moreSettings + """
+                process.roles=broker,controller
+                listeners=CLIENTS://:9092,BROKERS://:9094,CONTROLLER://%s:9093
+                controller.quorum.voters=
+                controller.quorum.bootstrap.servers=%s
+                """.formatted(site.machines().address(node), site.addresses(9093)));
+        site.start(List.of(node), shell.release());
+    }
+
+    private void writeFiles(List<Integer> nodes, String moreSettings) throws Exception {
         CloudSite site = shell.site();
         shell.runOffline(nodes.stream().map(node -> node + "=" + site.machines().address(node))
                 .collect(Collectors.joining(" ", "security init ", "")));
         for (int node : nodes)
             site.configure(node,
                     SETTINGS.formatted(site.logDirectory(node), ShopLogin.USER, ShopLogin.PLAIN_PASSWORD) + moreSettings);
-        site.start(nodes, shell.release());
     }
 
     /** Creates the applications' user, rights and topics. */

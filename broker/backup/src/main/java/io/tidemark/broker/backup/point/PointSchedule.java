@@ -45,7 +45,7 @@ public final class PointSchedule {
     private final Backoff backoff;
     private final long startedMs;
     private final AtomicLong failures = new AtomicLong();
-    private volatile String problem = "";
+    private volatile BackupProblem problem = BackupProblem.NONE;
     private volatile long notBeforeMs;
     private long nextExpiryMs;
 
@@ -82,9 +82,9 @@ public final class PointSchedule {
                         && !image.mirrors().isBeingRestored(each.id()));
     }
 
-    /** Why the last point or expiry has failed; empty if neither has. */
+    /** Why the last point or expiry has failed; empty if neither has, or if that is out of date. */
     public String problem() {
-        return problem;
+        return problem.textAt(context.image());
     }
 
     public long failures() {
@@ -107,7 +107,7 @@ public final class PointSchedule {
                 PointName.of(point),
                 context.clock().monotonicMs() - beganMs, point.getPartitionCount(), point.getRecordBytes(),
                 point.getUploadedBytes());
-        problem = "";
+        problem = BackupProblem.NONE;
         backoff.reset();
         // Limits the rate of points even if the wall clock is wrong.
         notBeforeMs = beganMs + Math.min(context.config(BackupKeys.BACKUP_INTERVAL_MS), Integer.MAX_VALUE);
@@ -162,7 +162,7 @@ public final class PointSchedule {
     }
 
     private void report(String what, Exception cause) {
-        problem = what + JobQueue.describe(cause);
-        LOG.warn("{}", problem);
+        problem = BackupProblem.of(what + JobQueue.describe(cause), context.image());
+        LOG.warn("{}", problem.text());
     }
 }

@@ -64,6 +64,7 @@ class CrossChecksTest {
     @CsvSource(delimiter = '|', textBlock = """
             process.roles=broker | controller.quorum.voters is not set, but a node without the controller role needs it
             controller.quorum.voters=2@a:1 | node.id is 1, but must be one of controller.quorum.voters ([2])
+            controller.quorum.voters=2@a:1 | To join a running cluster, replace that key by controller.quorum.bootstrap.servers
             process.roles=broker;controller.quorum.voters=1@a:1 | node.id is 1, but must be none of controller.quorum.voters
             controller.quorum.voters=1@a:1,1@b:1 | names a node id twice
             controller.quorum.voters=a:9093 | it must be ID@HOST:PORT

@@ -81,7 +81,7 @@ final class VoterParser {
         if (isController && allRead && !ids.contains(nodeId))
             problems.add("node.id is " + nodeId + ", but must be one of controller.quorum.voters (" + ids
                     + ") on a controller: add this node to the voters, or correct its id. To join a running"
- + " cluster, replace that key by controller.quorum.bootstrap.servers.");
+                    + " cluster, replace that key by controller.quorum.bootstrap.servers.");
         if (!isController && ids.contains(nodeId))
             problems.add("node.id is " + nodeId + ", but must be none of controller.quorum.voters (" + ids
                     + ") on a node that is no controller: give it another id, or add controller to"

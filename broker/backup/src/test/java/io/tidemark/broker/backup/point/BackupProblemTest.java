@@ -1,5 +1,7 @@
 package io.tidemark.broker.backup.point;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.BackupChanged;
@@ -7,14 +9,14 @@ import io.tidemark.common.metadata.record.FeatureLevelChanged;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.PointIdentity;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class BackupProblemTest {
     private static final String TEXT = "Failed to make a restore point.";
 
     @Test
     void aProblemLastsUntilAnyBrokerCompletesAPoint() {
-        ClusterImage image = ClusterImage.EMPTY.replay(level(KnownFeatures.WITH_BACKUPS)).replay(newestPoint(1));
+        ClusterImage image = ClusterImage.EMPTY.replay(level(KnownFeatures.WITH_BACKUPS))
+                .replay(newestPoint(1));
         BackupProblem problem = BackupProblem.of(TEXT, image);
 
         assertThat(problem.textAt(image.replay(newestPoint(1)))).isEqualTo(TEXT);
@@ -25,17 +27,20 @@ class BackupProblemTest {
     void aRaisedLevelEndsAProblem() {
         ClusterImage image = ClusterImage.EMPTY.replay(level(KnownFeatures.WITH_BACKUPS - 1));
 
-        assertThat(BackupProblem.of(TEXT, image).textAt(image.replay(level(KnownFeatures.WITH_BACKUPS)))).isEmpty();
+        assertThat(BackupProblem.of(TEXT, image).textAt(image.replay(level(KnownFeatures.WITH_BACKUPS))))
+                .isEmpty();
     }
 
     private static MetadataRecord level(int level) {
         return MetadataRecord.newBuilder().setFeatureLevelChanged(
-                FeatureLevelChanged.newBuilder().setName(KnownFeatures.METADATA_VERSION).setLevel(level)).build();
+                FeatureLevelChanged.newBuilder().setName(KnownFeatures.METADATA_VERSION).setLevel(level))
+                .build();
     }
 
     private static MetadataRecord newestPoint(long number) {
         return MetadataRecord.newBuilder()
-                .setBackupChanged(BackupChanged.newBuilder().setNewest(PointIdentity.newBuilder().setNumber(number)))
+                .setBackupChanged(
+                        BackupChanged.newBuilder().setNewest(PointIdentity.newBuilder().setNumber(number)))
                 .build();
     }
 }

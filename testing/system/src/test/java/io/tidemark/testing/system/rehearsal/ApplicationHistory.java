@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * @param nextNumber the number after the last one that was sent
  * @param failed the number of sends that have ended with an error
  */
-record ApplicationHistory(int nextNumber, int failed, List<PlacedNumber> acknowledged, List<PlacedNumber> read) {
+record ApplicationHistory(int nextNumber, int failed, List<PlacedNumber> acknowledged,
+        List<PlacedNumber> read) {
     static ApplicationHistory parse(int firstNumber, List<String> lines) {
         int nextNumber = firstNumber;
         int failed = 0;
@@ -30,7 +31,8 @@ record ApplicationHistory(int nextNumber, int failed, List<PlacedNumber> acknowl
     }
 
     private static PlacedNumber place(String[] fields) {
-        return new PlacedNumber(Integer.parseInt(fields[1]), Integer.parseInt(fields[2]), Long.parseLong(fields[3]));
+        return new PlacedNumber(Integer.parseInt(fields[1]), Integer.parseInt(fields[2]),
+                Long.parseLong(fields[3]));
     }
 
     /** Whether each partition has acknowledged and delivered a record that was sent after an earlier history. */

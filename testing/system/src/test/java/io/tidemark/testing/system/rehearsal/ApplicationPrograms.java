@@ -32,9 +32,12 @@ final class ApplicationPrograms {
         Map<ApplicationLibrary, Command> programs = new EnumMap<>(ApplicationLibrary.class);
         programs.put(ApplicationLibrary.JAVA, java());
         programs.put(ApplicationLibrary.KAFKAJS,
-                Command.in(installations.npm("npm", sources.resolve("node")), "node", "kafkajs-application.mjs"));
-        for (ApplicationLibrary each : List.of(ApplicationLibrary.LIBRDKAFKA, ApplicationLibrary.KAFKA_PYTHON))
-            programs.put(each, debian().python(sources.resolve("python/application.py")).with(each.toString()));
+                Command.in(installations.npm("npm", sources.resolve("node")), "node",
+                        "kafkajs-application.mjs"));
+        for (ApplicationLibrary each : List.of(ApplicationLibrary.LIBRDKAFKA,
+                ApplicationLibrary.KAFKA_PYTHON))
+            programs.put(each,
+                    debian().python(sources.resolve("python/application.py")).with(each.toString()));
         try {
             programs.put(ApplicationLibrary.SARAMA, sarama());
         } catch (NotInstalled reason) {
@@ -58,10 +61,12 @@ final class ApplicationPrograms {
     }
 
     private Command sarama() throws IOException, InterruptedException, NotInstalled {
-        DebianPackages go = installations.debian("sarama", List.of("golang-go", "golang-github-shopify-sarama-dev"));
+        DebianPackages go = installations.debian("sarama",
+                List.of("golang-go", "golang-github-shopify-sarama-dev"));
         String program = go.root().resolveSibling("application").toString();
         Command.Ended built = Command
-                .in(folder, go.program("go"), "build", "-o", program, sources.resolve("go/application.go").toString())
+                .in(folder, go.program("go"), "build", "-o", program,
+                        sources.resolve("go/application.go").toString())
                 .withEnvironment(Map.of("GO111MODULE", "off", "CGO_ENABLED", "0", "GOROOT", "", "GOCACHE",
                         go.root().resolveSibling("go-cache").toString(), "GOPATH",
                         go.root().resolve("usr/share/gocode") + ":/usr/share/gocode"))

@@ -1,5 +1,7 @@
 package io.tidemark.testing.system.rehearsal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.testing.cluster.Command;
 import java.io.BufferedWriter;
 import java.nio.file.Files;
@@ -8,13 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A topic that kcat fills and reads as fast as it can, with librdkafka's defaults: acks=all and no idempotence. */
 record BulkTopic(String name, int megabytes, Command kcat, RehearsalJournal journal) {
     private static final int RECORD_BYTES = 10_000;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
-    
 
     /** Returns once all records are acknowledged. */
     void load(ShopLogin login) throws Exception {
@@ -35,10 +35,13 @@ record BulkTopic(String name, int megabytes, Command kcat, RehearsalJournal jour
 
     /** Reads the whole topic. Nothing fails during a load, so even this writer must have no duplicates. */
     void expectEachRecordOnce(ShopLogin login) throws Exception {
-        List<String> stored = run(login, "-C", "-e", "-q", "-Xcheck.crcs=true", "-f", "%k %S\\n").lines().toList();
+        List<String> stored = run(login, "-C", "-e", "-q", "-Xcheck.crcs=true", "-f", "%k %S\\n").lines()
+                .toList();
         Set<String> distinct = Set.copyOf(stored);
-        long lost = IntStream.range(0, records()).filter(key -> !distinct.contains(key + " " + RECORD_BYTES)).count();
-        String summary = "%s: %d acknowledged, %d stored, %d lost".formatted(name, records(), stored.size(), lost);
+        long lost = IntStream.range(0, records()).filter(key -> !distinct.contains(key + " " + RECORD_BYTES))
+                .count();
+        String summary = "%s: %d acknowledged, %d stored, %d lost".formatted(name, records(), stored.size(),
+                lost);
         if (lost == 0 && stored.size() == records())
             journal.note(summary);
         else

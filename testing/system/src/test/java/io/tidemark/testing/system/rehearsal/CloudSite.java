@@ -67,7 +67,8 @@ final class CloudSite {
     }
 
     String addresses(int port) {
-        return nodes().stream().map(node -> machines.address(node) + ":" + port).collect(Collectors.joining(","));
+        return nodes().stream().map(node -> machines.address(node) + ":" + port)
+                .collect(Collectors.joining(","));
     }
 
     /** Puts lines into a node's file, in the place of those with the same keys. An empty value removes its key. */
@@ -129,7 +130,8 @@ final class CloudSite {
 
     void evictFromPageCache(String topic) throws IOException {
         for (int node : nodes())
-            SystemCommand.require(List.of("bash", "-euc", EVICT, "bash", logDirectory(node).toString(), topic));
+            SystemCommand
+                    .require(List.of("bash", "-euc", EVICT, "bash", logDirectory(node).toString(), topic));
     }
 
     private int volume(int node) {

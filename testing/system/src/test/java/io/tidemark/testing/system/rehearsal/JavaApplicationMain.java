@@ -40,7 +40,8 @@ public final class JavaApplicationMain {
     }
 
     private void write(int first) {
-        try (var producer = new KafkaProducer<>(login.javaSettings(), new StringSerializer(), new StringSerializer())) {
+        try (var producer = new KafkaProducer<>(login.javaSettings(), new StringSerializer(),
+                new StringSerializer())) {
             for (int number = first; !isStopping; number++) {
                 String text = Integer.toString(number);
                 print("sent", text);
@@ -60,10 +61,12 @@ public final class JavaApplicationMain {
     private void read() {
         Map<String, Object> settings = new HashMap<>(login.javaSettings());
         settings.putAll(Map.of("group.id", topic, "auto.offset.reset", "earliest"));
-        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(),
+                new StringDeserializer())) {
             consumer.subscribe(List.of(topic));
             while (!isStopping)
-                consumer.poll(POLL).forEach(each -> print("read", each.value(), each.partition(), each.offset()));
+                consumer.poll(POLL)
+                        .forEach(each -> print("read", each.value(), each.partition(), each.offset()));
         }
     }
 

@@ -1,12 +1,13 @@
 package io.tidemark.testing.system.rehearsal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.InProcessCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs {@code tidemark} as the administrator of a site, and copies each command with its output to the journal. */
 record OperatorShell(CloudSite site, InstalledRelease release, RehearsalJournal journal) {

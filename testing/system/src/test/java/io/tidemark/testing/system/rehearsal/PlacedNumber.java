@@ -1,6 +1,5 @@
 package io.tidemark.testing.system.rehearsal;
 
-
 /** A numbered record at its place in a topic. */
 record PlacedNumber(int number, int partition, long offset) {
     @Override

@@ -22,18 +22,22 @@ record RecordAudit(ApplicationLibrary.WriteGuarantee guarantee, ApplicationHisto
     List<String> violations() {
         boolean isIdempotent = guarantee == ApplicationLibrary.WriteGuarantee.IDEMPOTENT;
         return Stream.of(
-                violation("acknowledged, but not stored at that offset", lost().filter(each -> !mayBeLost(each))),
+                violation("acknowledged, but not stored at that offset",
+                        lost().filter(each -> !mayBeLost(each))),
                 violation("read, but no longer stored", delivered.stream().filter(each -> !isStored(each))),
                 violation("skipped by the reader",
-                        history.acknowledged().stream().filter(each -> isStored(each) && !delivered.contains(each))),
-                violation("stored twice or out of order", isIdempotent ? outOfOrder().stream() : Stream.empty()))
+                        history.acknowledged().stream()
+                                .filter(each -> isStored(each) && !delivered.contains(each))),
+                violation("stored twice or out of order",
+                        isIdempotent ? outOfOrder().stream() : Stream.empty()))
                 .flatMap(Optional::stream).toList();
     }
 
     String summary() {
         return "%d acknowledged, %d failed, %d lost, %d duplicates, %d read again".formatted(
                 history.acknowledged().size(), history.failed(), lost().count(),
-                topic.records().size() - topic.records().stream().map(PlacedNumber::number).distinct().count(),
+                topic.records().size()
+                        - topic.records().stream().map(PlacedNumber::number).distinct().count(),
                 history.read().size() - Set.copyOf(history.read()).size());
     }
 

@@ -1,11 +1,12 @@
 package io.tidemark.testing.system.rehearsal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RecordAuditTest {
     private static final PlacedNumber FIRST = new PlacedNumber(0, 0, 0);
@@ -21,8 +22,10 @@ class RecordAuditTest {
         assertThat(excused.summary()).contains("1 lost");
 
         String loss = "1 acknowledged, but not stored at that offset, first " + LOST;
-        assertThat(audit(ApplicationLibrary.SARAMA, ALL, STORED, topic(NEXT, 0)).violations()).containsExactly(loss);
-        assertThat(audit(ApplicationLibrary.KAFKAJS, ALL, STORED, topic(NEXT, 1)).violations()).containsExactly(loss);
+        assertThat(audit(ApplicationLibrary.SARAMA, ALL, STORED, topic(NEXT, 0)).violations())
+                .containsExactly(loss);
+        assertThat(audit(ApplicationLibrary.KAFKAJS, ALL, STORED, topic(NEXT, 1)).violations())
+                .containsExactly(loss);
     }
 
     @Test

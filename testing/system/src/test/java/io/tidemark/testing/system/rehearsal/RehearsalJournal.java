@@ -1,5 +1,7 @@
 package io.tidemark.testing.system.rehearsal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +12,6 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Writes down what happens in a run, and collects the failures after which a day can go on. Thread-safe. */
 final class RehearsalJournal {

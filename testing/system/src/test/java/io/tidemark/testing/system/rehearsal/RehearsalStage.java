@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /** What a run needs before its first node starts: its directory, both releases, the clients and the machines. */
-record RehearsalStage(Path directory, RehearsalJournal journal, InstalledRelease previous, InstalledRelease thisBuild,
+record RehearsalStage(Path directory, RehearsalJournal journal, InstalledRelease previous,
+        InstalledRelease thisBuild,
         Map<ApplicationLibrary, Command> programs, Command kcat, CloudMachines machines) {
 
     private static final CloudMachines.Sizes SIZES = new CloudMachines.Sizes(7, 1, 32);
@@ -21,7 +22,8 @@ record RehearsalStage(Path directory, RehearsalJournal journal, InstalledRelease
     /** @param removal gets what kills the nodes and removes their data; the logs and histories stay */
     static RehearsalStage prepare(long seed, Removal removal) throws Exception {
         Path root = Path.of(System.getProperty("tidemark.root", "../..")).toAbsolutePath();
-        Path directory = Files.createTempDirectory(Files.createDirectories(root.resolve("deploy/target/rehearsal")),
+        Path directory = Files.createTempDirectory(
+                Files.createDirectories(root.resolve("deploy/target/rehearsal")),
                 "seed-" + seed + "-");
         RehearsalJournal journal = new RehearsalJournal(directory);
         journal.note("Seed %1$d (-Dseed=%1$d repeats its choices) in %2$s".formatted(seed, directory));
@@ -31,11 +33,13 @@ record RehearsalStage(Path directory, RehearsalJournal journal, InstalledRelease
         removal.add(List.of("rm -rf '" + data + "'"));
         Namespaces namespaces = Namespaces.make(SIZES.nodes());
         removal.add(namespaces.removal());
-        CloudMachines machines = CloudMachines.create(CloudProfile.chosen(), SIZES, namespaces, data, removal);
+        CloudMachines machines = CloudMachines.create(CloudProfile.chosen(), SIZES, namespaces, data,
+                removal);
         journal.note("Machines with " + new ProfileCheck(machines).run());
 
         ApplicationPrograms programs = new ApplicationPrograms(root);
-        return new RehearsalStage(directory, journal, InstalledRelease.previous(), InstalledRelease.thisBuild(),
+        return new RehearsalStage(directory, journal, InstalledRelease.previous(),
+                InstalledRelease.thisBuild(),
                 programs.all(journal), programs.kcat(), machines);
     }
 

@@ -18,9 +18,11 @@ final class ShopApplication {
     private final int firstNumber;
     private final List<Process> runs = new ArrayList<>();
 
-    ShopApplication(ApplicationLibrary library, Command program, ShopLogin login, Path directory, int firstNumber) {
+    ShopApplication(ApplicationLibrary library, Command program, ShopLogin login, Path directory,
+            int firstNumber) {
         this.library = library;
-        this.program = program.withEnvironment(login.environment(library.mechanism)).with(login.bootstrapServers(),
+        this.program = program.withEnvironment(login.environment(library.mechanism)).with(
+                login.bootstrapServers(),
                 library.topic());
         this.directory = directory;
         this.firstNumber = firstNumber;

@@ -30,9 +30,11 @@ final class ShopApplications implements AutoCloseable {
     }
 
     /** Starts the applications, whose histories and logs go to a directory. */
-    void start(Map<ApplicationLibrary, Command> programs, Path directory, int firstNumber) throws IOException {
+    void start(Map<ApplicationLibrary, Command> programs, Path directory, int firstNumber)
+            throws IOException {
         for (var each : programs.entrySet()) {
-            applications.add(new ShopApplication(each.getKey(), each.getValue(), login, directory, firstNumber));
+            applications
+                    .add(new ShopApplication(each.getKey(), each.getValue(), login, directory, firstNumber));
             applications.getLast().start();
         }
     }
@@ -66,8 +68,9 @@ final class ShopApplications implements AutoCloseable {
         Map<ShopApplication, ApplicationHistory> later = histories();
         Map<String, ShopTopic> topics = ShopTopic.readAll(login,
                 applications.stream().map(each -> each.library().topic()).toList());
-        histories.forEach((each, history) -> audit(each.library(), history, Objects.requireNonNull(later.get(each)),
-                Objects.requireNonNull(topics.get(each.library().topic()))));
+        histories.forEach(
+                (each, history) -> audit(each.library(), history, Objects.requireNonNull(later.get(each)),
+                        Objects.requireNonNull(topics.get(each.library().topic()))));
     }
 
     private void audit(ApplicationLibrary library, ApplicationHistory history, ApplicationHistory later,

@@ -33,14 +33,16 @@ record ShopLogin(String bootstrapServers, Path authority, String scramPassword) 
 
     Map<String, Object> javaSettings() {
         return Map.of("bootstrap.servers", bootstrapServers, "security.protocol", "SASL_SSL",
-                "ssl.truststore.type", "PEM", "ssl.truststore.location", authority.toString(), "sasl.mechanism",
+                "ssl.truststore.type", "PEM", "ssl.truststore.location", authority.toString(),
+                "sasl.mechanism",
                 SCRAM, "sasl.jaas.config",
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
                         .formatted(USER, scramPassword));
     }
 
     List<String> kcatOptions() {
-        return List.of("-b", bootstrapServers, "-Xsecurity.protocol=SASL_SSL", "-Xssl.ca.location=" + authority,
+        return List.of("-b", bootstrapServers, "-Xsecurity.protocol=SASL_SSL",
+                "-Xssl.ca.location=" + authority,
                 "-Xsasl.mechanism=" + PLAIN, "-Xsasl.username=" + USER, "-Xsasl.password=" + PLAIN_PASSWORD);
     }
 }

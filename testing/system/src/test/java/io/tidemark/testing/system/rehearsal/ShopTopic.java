@@ -1,5 +1,7 @@
 package io.tidemark.testing.system.rehearsal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,7 +16,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The content of an application's topic.
@@ -31,7 +32,8 @@ record ShopTopic(Map<PlacedNumber, Integer> leaderEpochs) {
         Map<String, ShopTopic> topics = new HashMap<>();
         names.forEach(name -> topics.put(name, new ShopTopic(new LinkedHashMap<>())));
         List<TopicPartition> partitions = names.stream()
-                .flatMap(name -> IntStream.range(0, PARTITIONS).mapToObj(each -> new TopicPartition(name, each)))
+                .flatMap(name -> IntStream.range(0, PARTITIONS)
+                        .mapToObj(each -> new TopicPartition(name, each)))
                 .toList();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         try (var consumer = new KafkaConsumer<>(login.javaSettings(), new StringDeserializer(),
@@ -40,7 +42,8 @@ record ShopTopic(Map<PlacedNumber, Integer> leaderEpochs) {
             consumer.seekToBeginning(partitions);
             consumer.endOffsets(partitions).forEach((partition, end) -> {
                 while (consumer.position(partition) < end) {
-                    assertThat(System.nanoTime()).as("%s is read up to %d in time", partition, end).isLessThan(deadline);
+                    assertThat(System.nanoTime()).as("%s is read up to %d in time", partition, end)
+                            .isLessThan(deadline);
                     consumer.poll(Duration.ofMillis(100))
                             .forEach(each -> Objects.requireNonNull(topics.get(each.topic())).add(each));
                 }
@@ -51,7 +54,8 @@ record ShopTopic(Map<PlacedNumber, Integer> leaderEpochs) {
 
     private void add(ConsumerRecord<String, String> record) {
         assertThat(record.value()).isEqualTo(record.key());
-        leaderEpochs.put(new PlacedNumber(Integer.parseInt(record.value()), record.partition(), record.offset()),
+        leaderEpochs.put(
+                new PlacedNumber(Integer.parseInt(record.value()), record.partition(), record.offset()),
                 record.leaderEpoch().orElse(-1));
     }
 
@@ -68,7 +72,8 @@ record ShopTopic(Map<PlacedNumber, Integer> leaderEpochs) {
     void requireBetween(String name, ShopTopic earlier, ShopTopic later) {
         for (int each = 0; each < PARTITIONS; each++) {
             List<PlacedNumber> log = partition(each);
-            assertThat(log.size()).as("the records of %s-%d", name, each).isBetween(earlier.partition(each).size(),
+            assertThat(log.size()).as("the records of %s-%d", name, each).isBetween(
+                    earlier.partition(each).size(),
                     later.partition(each).size());
             assertThat(log).as("%s-%d", name, each).isEqualTo(later.partition(each).subList(0, log.size()));
         }

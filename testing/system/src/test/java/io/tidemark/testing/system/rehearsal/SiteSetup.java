@@ -8,14 +8,6 @@ import java.util.stream.Collectors;
 /** Sets up secure nodes as {@code docs/operations/security.md} describes. No timeout is changed. */
 record SiteSetup(OperatorShell shell) {
     private static final Pattern PASSWORD = Pattern.compile("password=\"([^\"]+)\"");
-    private static final String SETTINGS = """
-            log.dirs=%s
-            num.shards=4
-            auto.create.topics.enable=false
-            sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN
-            listener.name.clients.plain.sasl.jaas.config=\
-            org.apache.kafka.common.security.plain.PlainLoginModule required user_%s="%s";
-            """;
 
     /** Writes the files of a site's first nodes, and starts them. */
     void formCluster(List<Integer> nodes, String moreSettings) throws Exception {
@@ -40,8 +32,15 @@ record SiteSetup(OperatorShell shell) {
         shell.runOffline(nodes.stream().map(node -> node + "=" + site.machines().address(node))
                 .collect(Collectors.joining(" ", "security init ", "")));
         for (int node : nodes)
-            site.configure(node,
-                    SETTINGS.formatted(site.logDirectory(node), ShopLogin.USER, ShopLogin.PLAIN_PASSWORD) + moreSettings);
+            site.configure(node, """
+                    log.dirs=%s
+                    num.shards=4
+                    auto.create.topics.enable=false
+                    sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN
+                    listener.name.clients.plain.sasl.jaas.config=\
+                    org.apache.kafka.common.security.plain.PlainLoginModule required user_%s="%s";
+                    """.formatted(site.logDirectory(node), ShopLogin.USER, ShopLogin.PLAIN_PASSWORD)
+                    + moreSettings);
     }
 
     /** Creates the applications' user, rights and topics. */
@@ -51,7 +50,8 @@ record SiteSetup(OperatorShell shell) {
         shell.run("acls add --user shop --producer --consumer --topic shop- --group shop- --prefixed");
         for (String topic : topics)
             shell.prepare("topics create " + topic + " --partitions " + ShopTopic.PARTITIONS);
-        String password = PASSWORD.matcher(Files.readString(site.directory().resolve("shop.properties"))).results()
+        String password = PASSWORD.matcher(Files.readString(site.directory().resolve("shop.properties")))
+                .results()
                 .findFirst().orElseThrow().group(1);
         return new ShopLogin(site.bootstrapServers(), site.securityFile("ca.pem"), password);
     }

@@ -22,16 +22,19 @@ record StatusCheck(OperatorShell shell, RehearsalJournal journal) {
     /** A finding of the command. Its text is the problem, the cause and the remedy. */
     record ReportedFinding(String code, boolean isNotice, List<Integer> brokers, String text) {
         static ReportedFinding of(JsonNode json) {
-            return new ReportedFinding(json.path("code").asText(), json.path("severity").asText().equals("notice"),
+            return new ReportedFinding(json.path("code").asText(),
+                    json.path("severity").asText().equals("notice"),
                     json.path("brokers").valueStream().map(JsonNode::asInt).toList(),
                     Stream.of("problem", "cause", "remedy").map(each -> json.path(each).asText())
                             .collect(Collectors.joining(" ")));
         }
 
+        /** Findings about controllers and partitions name their nodes only in the text. */
         private boolean isOnlyAbout(List<Integer> nodes) {
             if (!brokers.isEmpty())
                 return nodes.containsAll(brokers);
-            return nodes.stream().anyMatch(node -> text.contains("controller " + node));
+            return nodes.stream().anyMatch(node -> text.contains("controller " + node)
+                    || text.contains("broker " + node + " does not answer"));
         }
     }
 
@@ -47,7 +50,8 @@ record StatusCheck(OperatorShell shell, RehearsalJournal journal) {
     /** The same where further problems may be reported, if they are about the faulty nodes alone. */
     void expect(String code, String text, List<Integer> faulty) throws Exception {
         await(code + " with '" + text + "' as the only cause",
-                findings -> findings.stream().anyMatch(each -> each.code().equals(code) && each.text().contains(text))
+                findings -> findings.stream()
+                        .anyMatch(each -> each.code().equals(code) && each.text().contains(text))
                         && findings.stream().allMatch(each -> each.isNotice() || each.isOnlyAbout(faulty)
                                 || (each.code().equals(code) && each.text().contains(text))));
     }

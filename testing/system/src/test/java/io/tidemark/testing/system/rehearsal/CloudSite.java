@@ -73,13 +73,17 @@ final class CloudSite {
 
     /** Puts lines into a node's file, in the place of those with the same keys. An empty value removes its key. */
     void configure(int node, String settings) throws IOException {
-        List<String> lines = new ArrayList<>(Files.readAllLines(configFile(node)));
+        edit(configFile(node), settings);
+    }
+
+    private static void edit(Path file, String settings) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(file));
         for (String setting : settings.lines().toList()) {
             lines.removeIf(line -> line.startsWith(setting.substring(0, setting.indexOf('=') + 1)));
             if (!setting.endsWith("="))
                 lines.add(setting);
         }
-        Files.write(configFile(node), lines);
+        Files.write(file, lines);
     }
 
     /** Starts nodes together, and waits until their health checks pass. */
@@ -102,10 +106,11 @@ final class CloudSite {
             journal.fail("Node " + node + " exited with " + exitCode);
     }
 
-    /** Stops a node for good. */
+    /** Stops a node for good, and gives the administrator the addresses of the others. */
     void retire(int node) throws Exception {
         stop(node);
         processes.remove(node);
+        edit(securityFile("admin.properties"), "bootstrap.servers=" + bootstrapServers());
     }
 
     /** Kills nodes at the same moment, and empties their volumes: both the metadata and the records are gone. */

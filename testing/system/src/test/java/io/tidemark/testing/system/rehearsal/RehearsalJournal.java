@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Writes down what happens in a run, and collects the failures after which a day can go on. Thread-safe. */
 final class RehearsalJournal {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
+
     private final Path file;
     private final List<String> failures = new ArrayList<>();
 
@@ -24,7 +26,7 @@ final class RehearsalJournal {
 
     /** Prints an event, and adds it to the file. */
     void note(String event) {
-        String line = LocalTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MILLIS) + " " + event;
+        String line = LocalTime.now(ZoneOffset.UTC).format(TIME) + " " + event;
         System.out.println(line);
         append(line + "\n");
     }

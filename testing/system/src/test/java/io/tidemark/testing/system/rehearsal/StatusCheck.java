@@ -65,10 +65,10 @@ record StatusCheck(OperatorShell shell, RehearsalJournal journal) {
     /** Returns all that is reported until a task is done. */
     List<ReportedFinding> watch(Future<?> task) throws Exception {
         List<ReportedFinding> findings = new ArrayList<>();
-        while (!task.isDone()) {
+        do {
+            Pause.ms(POLL_MS);
             findings.addAll(read());
-            Pause.ms(2L * POLL_MS);
-        }
+        } while (!task.isDone());
         task.get();
         return findings;
     }

@@ -8,8 +8,11 @@ import io.tidemark.testing.system.migration.TopicContents.Row;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -38,17 +41,17 @@ class StoredFormatsIT {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"6143bf9, 1, stopped", "8c3dbce4, 2, stopped", "8c3dbce4, 2, killed"})
+    @CsvSource({"6143bf9, 1, stopped", "8c3dbce4, 2, stopped", "8c3dbce4, 2, killed", "09756db1, 3, stopped", "09756db1, 3, killed"})
     void theFilesOfAnEarlierReleaseOpenWhole(String commit, int level, String end) throws Exception {
         Path archive = ARCHIVES.resolve(commit + "-" + end + ".tar.gz");
         if (Boolean.getBoolean("regenerate") && !Files.exists(archive))
-            write(archive, System.getProperty("upgrade.from", commit), level > 1, end.equals("killed"));
+            write(archive, System.getProperty("upgrade.from", commit), level, end.equals("killed"));
         Command.in(directory, "tar", "-xzmf", archive.toString(), "--no-same-owner").output();
 
         try (ShopCluster cluster = ShopCluster.create(directory.toAbsolutePath(), 1, level > 1,
                 NodeHosts.LOOPBACK)) {
-            cluster.nodes().startAll();
-            assertThat(ClusterContents.of(cluster)).contains("feature metadata.version " + level)
+            Optional<SchemasAndMirror> features = start(cluster, level);
+            assertThat(contents(cluster, features)).contains("feature metadata.version " + level)
                     .containsExactlyElementsOf(Files.readAllLines(directory.resolve(CONTENTS)));
             try (KafkaProducer<String, String> producer = beginTransaction(cluster, "committed")) {
                 producer.commitTransaction();
@@ -56,8 +59,23 @@ class StoredFormatsIT {
             assertThat(TopicContents.read(cluster.user("shop"), MigrationWorkload.PAYMENTS,
                     rows -> rows.stream().anyMatch(row -> row.value().equals("committed"))))
                     .extracting(Row::value).doesNotContain("left open");
+            if (features.isPresent())
+                features.get().requireStateOfMirror();
             assertThat(Files.readAllLines(cluster.nodes().output(1))).noneMatch(DAMAGE.asPredicate());
         }
+    }
+
+    private static Optional<SchemasAndMirror> start(ShopCluster cluster, int level) throws Exception {
+        Optional<SchemasAndMirror> features = level < SchemasAndMirror.LEVEL ? Optional.empty() : Optional.of(SchemasAndMirror.of(cluster));
+        cluster.nodes().startAll();
+        return features;
+    }
+
+    private static List<String> contents(ShopCluster cluster, Optional<SchemasAndMirror> features) throws Exception {
+        List<String> lines = new ArrayList<>(ClusterContents.of(cluster));
+        if (features.isPresent())
+            lines.addAll(features.get().contents());
+        return lines;
     }
 
     private static KafkaProducer<String, String> beginTransaction(ShopCluster cluster, String value)
@@ -72,17 +90,19 @@ class StoredFormatsIT {
         return producer;
     }
 
-    private void write(Path archive, String release, boolean isFull, boolean isKilled) throws Exception {
+    private void write(Path archive, String release, int level, boolean isKilled) throws Exception {
         Path home = directory.resolve("writer").toAbsolutePath();
-        try (ShopCluster cluster = ShopCluster.create(home, 1, isFull,
+        try (ShopCluster cluster = ShopCluster.create(home, 1, level > 1,
                 new Releases(release, WRITER_ADDRESS))) {
-            cluster.nodes().startAll();
+            Optional<SchemasAndMirror> features = start(cluster, level);
             cluster.provision();
+            if (features.isPresent())
+                features.get().write(new Releases(release, WRITER_ADDRESS));
             if (!isKilled)
                 cluster.run("topics create wide --partitions 200"); // so that the stop writes .tidemark_closed_logs
             load(cluster);
             beginTransaction(cluster, "left open").close(Duration.ZERO);
-            Files.write(home.resolve(CONTENTS), ClusterContents.of(cluster));
+            Files.write(home.resolve(CONTENTS), contents(cluster, features));
             if (isKilled)
                 cluster.nodes().process(1).kill();
             else

@@ -69,7 +69,6 @@ class BackupIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final String SETTINGS = TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS + """
             backup.interval.ms=0
-            backup.commit.pause.max.ms=10000
             backup.passphrase=the passphrase of the test
             authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
             super.users=User:ANONYMOUS

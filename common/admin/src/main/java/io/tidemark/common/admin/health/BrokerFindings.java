@@ -67,8 +67,12 @@ final class BrokerFindings {
             effects.add(effect(affected));
         if (condition == BrokerCondition.DOWN || condition == BrokerCondition.STOPPED)
             effects.addAll(lostVotes(ids));
+        String remedy = remedy(absent);
+        if (condition == BrokerCondition.STOPPED && affected.isEmpty())
+            remedy += " If a broker is drained and gone for good, run 'tidemark brokers unregister "
+                    + (ids.size() == 1 ? ids.iterator().next() : "ID") + "'.";
         return new HealthFinding(code(condition), severity, subject, sinceMs, problem(absent),
-                String.join(" ", effects), remedy(absent)).about(List.copyOf(ids))
+                String.join(" ", effects), remedy).about(List.copyOf(ids))
                 .affecting(PartitionNames.of(affected.stream().map(PartitionHealth::partition).toList()));
     }
 

@@ -101,6 +101,12 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void aStoppedBrokerThatNoPartitionMissesMayBeUnregistered() {
+        assertThat(only(new ClusterFixture().refusing(2).unavailable(2, true, 5_000).findings()).text())
+                .contains("'tidemark brokers unregister 2'");
+    }
+
+    @Test
     void aBrokerThatStartsSaysWhatItWaitsFor() {
         ClusterFixture fixture = new ClusterFixture().unavailable(2, false, 5_000);
         fixture.status(2).setReady(false).addNotReadyBecause("The controllers have fenced it.");

@@ -33,7 +33,8 @@ import org.apache.kafka.common.internals.Topic;
  * @param effective the values that decide which records are kept and copied, also where they are defaults of the brokers
  */
 public record CatalogTopic(int format, @JsonProperty("name") String originalName,
-        @JsonObject.EmptyIfAbsent String renamedTo, @JsonObject.EmptyIfAbsent String deletedAt, String id, String clusterId, int leaderEpoch,
+        @JsonObject.EmptyIfAbsent String renamedTo, @JsonObject.EmptyIfAbsent String deletedAt, String id,
+        String clusterId, int leaderEpoch,
         long metadataOffset,
         int partitions, int replicationFactor, Map<String, String> configs, Map<String, String> effective) {
     private static final List<ConfigKey<?>> DECISIVE = List.of(TopicKeys.CLEANUP_POLICY,
@@ -66,8 +67,10 @@ public record CatalogTopic(int format, @JsonProperty("name") String originalName
 
     /** Returns this description for the time after the topic's deletion. */
     CatalogTopic deleted(KeptTopic kept, ClusterImage image) {
-        return new CatalogTopic(format, originalName, renamedTo, Instant.ofEpochMilli(kept.deletedAtMs()).toString(), id,
-                image.clusterId(), leaderEpochOf(kept.topic()), image.endOffset(), partitions, replicationFactor, configs, effective);
+        return new CatalogTopic(format, originalName, renamedTo,
+                Instant.ofEpochMilli(kept.deletedAtMs()).toString(), id,
+                image.clusterId(), leaderEpochOf(kept.topic()), image.endOffset(), partitions,
+                replicationFactor, configs, effective);
     }
 
     private static <T> String text(TopicConfig config, ConfigKey<T> key) {
@@ -104,7 +107,8 @@ public record CatalogTopic(int format, @JsonProperty("name") String originalName
     boolean supersedes(CatalogTopic stored) {
         boolean isNewer = leaderEpoch > stored.leaderEpoch
                 || (leaderEpoch == stored.leaderEpoch && metadataOffset >= stored.metadataOffset);
-        boolean isSame = clusterId.equals(stored.clusterId) && renamedTo.equals(stored.renamedTo) && deletedAt.equals(stored.deletedAt)
+        boolean isSame = clusterId.equals(stored.clusterId) && renamedTo.equals(stored.renamedTo)
+                && deletedAt.equals(stored.deletedAt)
                 && !RestoredTopic.isBetween(stored.leaderEpoch, leaderEpoch)
                 && partitions == stored.partitions && replicationFactor == stored.replicationFactor
                 && configs.equals(stored.configs) && effective.equals(stored.effective);

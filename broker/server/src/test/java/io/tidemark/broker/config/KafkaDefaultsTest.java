@@ -75,7 +75,8 @@ class KafkaDefaultsTest {
             "memory.budget.connections.bytes", "memory.budget.schemas.bytes",
             "backup.url", "backup.s3.endpoint", "backup.s3.region", "backup.s3.path.style.access",
             "backup.interval.ms", "backup.retention.ms", "backup.passphrase", "backup.exclude.topics",
-            "backup.commit.pause.max.ms", "backup.upload.max.bytes.per.second", "backup.download.max.bytes.per.second",
+            "backup.commit.pause.max.ms", "backup.upload.max.bytes.per.second",
+            "backup.download.max.bytes.per.second",
             "console.enable", "console.read.only", "console.public.url", "console.oidc.authorization.url",
             "console.oidc.token.url", "console.oidc.client.id", "console.oidc.client.secret",
             "console.oidc.scope");

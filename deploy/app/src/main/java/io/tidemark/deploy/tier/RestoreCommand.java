@@ -79,7 +79,8 @@ final class RestoreCommand extends StoreCommand {
             if (each.deletedAt().isEmpty())
                 chosen.add(StoredTopics.toRestore(stored.all(), each.name()));
             else
-                err().printf("Left out the deleted topic '%s'; 'tidemark tier restore %s' brings it back%n", each.name(), each.id());
+                err().printf("Left out the deleted topic '%s'; 'tidemark tier restore %s' brings it back%n",
+                        each.name(), each.id());
         }
         for (CatalogTopic each : chosen) {
             if (stored.isKept(each.topicId()))

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
  * however long the command takes afterwards.
  */
 record RunningClusters(long readMs, Collection<CatalogHeartbeat> heartbeats) {
-    static RunningClusters read(Catalog catalog, Clock clock, Consumer<DamagedObjectException> damage) throws IOException {
+    static RunningClusters read(Catalog catalog, Clock clock, Consumer<DamagedObjectException> damage)
+            throws IOException {
         long readMs = clock.wallMs();
         return new RunningClusters(readMs, catalog.heartbeats(damage).values());
     }

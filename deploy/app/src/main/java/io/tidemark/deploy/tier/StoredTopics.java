@@ -1,20 +1,17 @@
 package io.tidemark.deploy.tier;
 
 import io.tidemark.broker.catalog.Catalog;
-import io.tidemark.broker.catalog.CatalogHeartbeat;
 import io.tidemark.broker.catalog.CatalogTopic;
 import io.tidemark.broker.catalog.WriterLease;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicSummary;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
-import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.replication.tier.PartitionClaim;
 import io.tidemark.replication.tier.PartitionClaim.Owner;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +38,8 @@ final class StoredTopics {
         this.cluster = cluster;
         this.catalog = catalog;
         this.topics = catalog.topics(damage -> problems.accept("Left out: " + damage.getMessage()));
-        this.running = RunningClusters.read(catalog, SystemClock.INSTANCE, damage -> problems.accept("Left out: " + damage.getMessage()));
+        this.running = RunningClusters.read(catalog, SystemClock.INSTANCE,
+                damage -> problems.accept("Left out: " + damage.getMessage()));
     }
 
     List<CatalogTopic> all() {
@@ -59,7 +57,8 @@ final class StoredTopics {
 
     /** As {@link #named}, but a name means a deleted topic only if no other has it. */
     static CatalogTopic toRestore(List<CatalogTopic> topics, String nameOrId) throws CommandException {
-        List<CatalogTopic> served = topics.stream().filter(each -> each.name().equals(nameOrId) && each.deletedAt().isEmpty()).toList();
+        List<CatalogTopic> served = topics.stream()
+                .filter(each -> each.name().equals(nameOrId) && each.deletedAt().isEmpty()).toList();
         return single(served.isEmpty() ? topics : served, nameOrId);
     }
 

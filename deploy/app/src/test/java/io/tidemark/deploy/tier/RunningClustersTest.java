@@ -1,10 +1,11 @@
 package io.tidemark.deploy.tier;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.broker.catalog.CatalogHeartbeat;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RunningClustersTest {
     private static final long LONG_AGO_MS = 1_000_000;

@@ -1,20 +1,22 @@
 package io.tidemark.deploy.tier;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.tidemark.broker.catalog.CatalogTopic;
 import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class StoredTopicsTest {
     private static final CatalogTopic DELETED = orders(1, "2020-01-01T00:00:00Z");
     private static final CatalogTopic SUCCESSOR = orders(2, "");
 
     private static CatalogTopic orders(int id, String deletedAt) {
-        return new CatalogTopic(1, "orders", "", deletedAt, new Uuid(id, id).toString(), "cluster", 0, 0, 1, 3, Map.of(), Map.of());
+        return new CatalogTopic(1, "orders", "", deletedAt, new Uuid(id, id).toString(), "cluster", 0, 0, 1,
+                3, Map.of(), Map.of());
     }
 
     @Test
@@ -26,6 +28,7 @@ class StoredTopicsTest {
 
     @Test
     void aRestoreDoesNotChooseBetweenTwoTopicsOfOneName() {
-        assertThatThrownBy(() -> StoredTopics.toRestore(List.of(SUCCESSOR, orders(3, "")), "orders")).hasMessageContaining("name the id");
+        assertThatThrownBy(() -> StoredTopics.toRestore(List.of(SUCCESSOR, orders(3, "")), "orders"))
+                .hasMessageContaining("name the id");
     }
 }

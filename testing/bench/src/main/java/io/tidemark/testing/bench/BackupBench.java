@@ -15,7 +15,8 @@ public final class BackupBench {
     private static final List<String> FLAGS = List.of("-Xmx512m", "-XX:TieredStopAtLevel=4");
 
     private static final Targets TARGETS = new Targets(List.of(Targets.atLeast("writers_mb_per_s_ratio", 0.9),
-            Targets.atLeast("writers_directory_mb_per_s_ratio", 0.9), Targets.atMost("off_threads", 0), Targets.atMost("requests_by_partitions_ratio", 1.5),
+            Targets.atLeast("writers_directory_mb_per_s_ratio", 0.9), Targets.atMost("off_threads", 0),
+            Targets.atMost("requests_by_partitions_ratio", 1.5),
             Targets.atLeast("restore_to_download_ratio", 0.5),
             Targets.atMost("restore_live_heap_ratio", 1.2)));
 

@@ -108,13 +108,15 @@ public final class RecoveryFuzzer implements FuzzTarget {
                 List.of(log(RecoveryPlanTest.TOPIC, "t", false), log(DELETED, "d", true),
                         log(new Uuid(6, 7), "n", false)),
                 List.of(new FoundTransactions(log(new Uuid(6, 8), "__transaction_state", false),
-                        List.of(new FoundTransactions.IncompleteTransaction(7, 1, List.of("d"))), List.of(markerCopy()))),
+                        List.of(new FoundTransactions.IncompleteTransaction(7, 1, List.of("d"))),
+                        List.of(markerCopy()))),
                 List.of(DELETED), List.of());
     }
 
     private static TopicHistory markerCopy() {
         TopicHistory.Builder copy = TopicHistory.newBuilder().setTopicId(UuidValues.of(DELETED));
-        copy.addDeletionsBuilder().setName("d").setAtMs(1).setPartitions(1).addMarkersBuilder().setProducerId(8).setCommit(true);
+        copy.addDeletionsBuilder().setName("d").setAtMs(1).setPartitions(1).addMarkersBuilder()
+                .setProducerId(8).setCommit(true);
         return copy.build();
     }
 

@@ -25,7 +25,8 @@ public final class KeptLogFuzzer implements FuzzTarget {
         TopicPartition partition = new TopicPartition("orders", 3);
         return Stream.of(PartitionDirectoryName.kept(partition, new Uuid(7, 7)),
                 PartitionDirectoryName.toDeleteAt(partition, 9, new SeededRandomness(0)))
-                .map(name -> FuzzInput.of(name.toString(), "0 2 9 8 4 9 clean\n".getBytes(StandardCharsets.UTF_8)))
+                .map(name -> FuzzInput.of(name.toString(),
+                        "0 2 9 8 4 9 clean\n".getBytes(StandardCharsets.UTF_8)))
                 .toList();
     }
 

@@ -54,7 +54,8 @@ public final class RemoteObjectFuzzer implements FuzzTarget {
             .buffer();
     private static final RemoteSegment SEGMENT = segment(0, 3);
     private static final List<Object> DESCRIPTIONS = List.of(
-            new CatalogTopic(1, "orders", "", "", TOPIC_ID, "cluster", 3, 9, 2, 3, Map.of("retention.ms", "5"),
+            new CatalogTopic(1, "orders", "", "", TOPIC_ID, "cluster", 3, 9, 2, 3,
+                    Map.of("retention.ms", "5"),
                     Map.of("remote.storage.enable", "true")),
             new CatalogOffsets(1, List.of(new CatalogOffsets.Commit("group", TOPIC_ID, 0, 5, "", 6))),
             new CatalogHeartbeat(1, "cluster", 5, 6, List.of(TOPIC_ID)),

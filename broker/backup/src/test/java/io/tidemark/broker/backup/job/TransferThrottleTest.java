@@ -1,5 +1,8 @@
 package io.tidemark.broker.backup.job;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.common.port.Shard;
 import io.tidemark.sim.SimulatedScheduler;
@@ -7,8 +10,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class TransferThrottleTest {
     private static final int MEGABYTE = 1_000_000;
@@ -26,7 +27,8 @@ class TransferThrottleTest {
 
     @Test
     void aWindowStartsItsTransfersAtTheRate() throws IOException {
-        TransferWindow window = new TransferWindow(Runnable::run, 0, bytes -> throttle.admit(bytes, this::pause));
+        TransferWindow window = new TransferWindow(Runnable::run, 0,
+                bytes -> throttle.admit(bytes, this::pause));
         List<Long> startSeconds = new ArrayList<>();
         for (int i = 0; i < 4; i++)
             window.add(4 * MEGABYTE, () -> Math.round((double) pausedMs / 1_000), startSeconds::add);

@@ -60,7 +60,8 @@ public final class BackedUpWritersPart implements Part {
         figures.put("off_threads", Collections.max(threadsWhenOff).doubleValue());
     }
 
-    private static void report(Figures figures, String name, List<ClusterComparison.Pair<LoadReport>> rounds) {
+    private static void report(Figures figures, String name,
+            List<ClusterComparison.Pair<LoadReport>> rounds) {
         figures.put(name + "_mb_per_s", "off", rounds, each -> each.mbPerS(VALUE_BYTES));
         figures.put(name + "_cpu_s_per_gb", "off", rounds, each -> each.steadyCpuSPerGb(VALUE_BYTES));
     }
@@ -68,7 +69,8 @@ public final class BackedUpWritersPart implements Part {
     private static LoadReport withDirectory(Path directory) throws Exception {
         Path root = Files.createDirectories(directory.resolve("store")).toAbsolutePath();
         try (ObjectStore store = ObjectStores.open(new RemoteStorageUrl.Directory(root),
-                new S3Connection(Optional.empty(), Optional.empty(), false), OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE)) {
+                new S3Connection(Optional.empty(), Optional.empty(), false), OsDisk.INSTANCE,
+                SystemClock.INSTANCE, SystemRandomness.INSTANCE)) {
             return withPoints(directory, store, "backup.url=" + root.toUri() + "\n");
         } finally {
             DirectoryTree.delete(root);
@@ -84,7 +86,8 @@ public final class BackedUpWritersPart implements Part {
         }
     }
 
-    private static LoadReport withPoints(Path directory, ObjectStore store, String settings) throws Exception {
+    private static LoadReport withPoints(Path directory, ObjectStore store, String settings)
+            throws Exception {
         LoadReport load = write(directory, settings + "backup.interval.ms=" + INTERVAL_S * 1_000).load();
         List<ObjectStore.StoredObject> points = new ArrayList<>();
         store.list("points/", points::add);

@@ -143,7 +143,9 @@ record ShopCluster(Path directory, TidemarkCluster nodes, boolean isFull) implem
     Command.Ended execute(String line) throws IOException {
         Path config = SecuredKafka.write(directory.resolve("admin.properties"), admin());
         return InProcessCommand.execute(nodes, Stream.concat(Stream.of(line.split(" ")),
-                Stream.of(line.startsWith("mirror ") ? "--target-config" : "--command-config", config.toString())).toArray(String[]::new));
+                Stream.of(line.startsWith("mirror ") ? "--target-config" : "--command-config",
+                        config.toString()))
+                .toArray(String[]::new));
     }
 
     @Override

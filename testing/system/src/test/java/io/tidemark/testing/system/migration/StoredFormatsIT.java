@@ -41,7 +41,8 @@ class StoredFormatsIT {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"6143bf9, 1, stopped", "8c3dbce4, 2, stopped", "8c3dbce4, 2, killed", "09756db1, 3, stopped", "09756db1, 3, killed"})
+    @CsvSource({"6143bf9, 1, stopped", "8c3dbce4, 2, stopped", "8c3dbce4, 2, killed", "09756db1, 3, stopped",
+        "09756db1, 3, killed"})
     void theFilesOfAnEarlierReleaseOpenWhole(String commit, int level, String end) throws Exception {
         Path archive = ARCHIVES.resolve(commit + "-" + end + ".tar.gz");
         if (Boolean.getBoolean("regenerate") && !Files.exists(archive))
@@ -66,12 +67,14 @@ class StoredFormatsIT {
     }
 
     private static Optional<SchemasAndMirror> start(ShopCluster cluster, int level) throws Exception {
-        Optional<SchemasAndMirror> features = level < SchemasAndMirror.LEVEL ? Optional.empty() : Optional.of(SchemasAndMirror.of(cluster));
+        Optional<SchemasAndMirror> features = level < SchemasAndMirror.LEVEL ? Optional.empty()
+                : Optional.of(SchemasAndMirror.of(cluster));
         cluster.nodes().startAll();
         return features;
     }
 
-    private static List<String> contents(ShopCluster cluster, Optional<SchemasAndMirror> features) throws Exception {
+    private static List<String> contents(ShopCluster cluster, Optional<SchemasAndMirror> features)
+            throws Exception {
         List<String> lines = new ArrayList<>(ClusterContents.of(cluster));
         if (features.isPresent())
             lines.addAll(features.get().contents());

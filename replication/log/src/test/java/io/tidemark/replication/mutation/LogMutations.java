@@ -13,8 +13,8 @@ final class LogMutations {
     private static final List<Mutation> OF_RECOVERY = List.of(
             new Mutation("a flush omits a segment that was closed at the recovery point",
                     LogSeedRunners.Crashes.class, 123, LOG + "LogFlushing",
-                    "if (segments.get(i + 1).baseOffset() < offsets.recoveryPoint())",
-                    "if (segments.get(i + 1).baseOffset() <= offsets.recoveryPoint())"),
+                    "segments.get(i + 1).baseOffset() < offsets.recoveryPoint())",
+                    "segments.get(i + 1).baseOffset() <= offsets.recoveryPoint())"),
             new Mutation("recovery begins after the segment that ends at the recovery point",
                     LogSeedRunners.Crashes.class, 216, LOG + "LogRecovery",
                     "checkpointedOffsets.recoveryPoint() - 1", "checkpointedOffsets.recoveryPoint()"),

@@ -68,8 +68,11 @@ final class BackupJobs {
         shard = broker.metadataShard();
         context = new BackupContext(broker, controller, store, newPool("transfer", TRANSFER_THREADS),
                 Math.clamp(heapBytes / WINDOW_ONE_IN, 2 * BlockWriter.OBJECT_BYTES, MAX_WINDOW_BYTES),
-                TransferThrottle.of(broker, BackupKeys.BACKUP_UPLOAD_MAX_BYTES_PER_SECOND),
-                TransferThrottle.of(broker, BackupKeys.BACKUP_DOWNLOAD_MAX_BYTES_PER_SECOND));
+                new TransferThrottle(broker.clock(),
+                        () -> broker.images().settings().broker()
+                                .currentValue(BackupKeys.BACKUP_UPLOAD_MAX_BYTES_PER_SECOND)),
+                new TransferThrottle(broker.clock(), () -> broker.images().settings().broker()
+                        .currentValue(BackupKeys.BACKUP_DOWNLOAD_MAX_BYTES_PER_SECOND)));
         schedule = new PointSchedule(context);
         points = new PointParticipant(context, sources);
         restores = new RestoreParticipant(context, sources.groups());

@@ -1,8 +1,6 @@
 package io.tidemark.broker.backup.job;
 
 import io.tidemark.broker.backup.store.BlockingSink;
-import io.tidemark.broker.service.BrokerContext;
-import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import java.io.IOException;
@@ -13,15 +11,9 @@ public final class TransferThrottle {
     private final Clock clock;
     private final BackgroundCopyThrottle rate;
 
-    TransferThrottle(Clock clock, LongSupplier bytesPerSecond) {
+    public TransferThrottle(Clock clock, LongSupplier bytesPerSecond) {
         this.clock = clock;
         rate = new BackgroundCopyThrottle(Integer.MAX_VALUE, bytesPerSecond, clock.monotonicNanos());
-    }
-
-    /** Returns a throttle that follows a dynamic config. */
-    public static TransferThrottle of(BrokerContext broker, ConfigKey<Long> key) {
-        return new TransferThrottle(broker.clock(),
-                () -> broker.images().settings().setForBroker(key).orElseGet(() -> broker.config().get(key)));
     }
 
     /** Calls {@code pause} with milliseconds until a transfer may start, and then counts it. */

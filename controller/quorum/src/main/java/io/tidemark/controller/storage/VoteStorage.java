@@ -18,6 +18,7 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,24 @@ final class VoteStorage implements RaftMetaStorage {
     private static final int MAX_BYTES = 4096;
 
     /** @param candidate empty if the node has not voted in the term */
-    private record TermVote(long term, PeerId candidate) {}
+    record TermVote(long term, PeerId candidate) {
+        /** Returns the vote in a file's content; empty if it is damaged. */
+        static Optional<TermVote> decode(ByteBuffer content) {
+            PeerId candidate = new PeerId();
+            try {
+                return MessageFile.decode(content, StablePBMeta.parser())
+                        .filter(meta -> meta.getTerm() >= 0 && candidate.parse(meta.getVotedfor()))
+                        .map(meta -> new TermVote(meta.getTerm(), candidate));
+            } catch (IllegalArgumentException | IndexOutOfBoundsException invalidIpv6Address) {
+                return Optional.empty();
+            }
+        }
+
+        ByteBuffer encode() {
+            return MessageFile.encode(
+                    StablePBMeta.newBuilder().setTerm(term).setVotedfor(candidate.toString()).build());
+        }
+    }
 
     private final AtomicFile file;
     private final SegmentLogStorage log;
@@ -67,11 +85,10 @@ final class VoteStorage implements RaftMetaStorage {
             ByteBuffer content = file.read(MAX_BYTES);
             if (content == null)
                 return log.getLastLogIndex() == 0 ? null : "there is a metadata log, but no " + file.path();
-            StablePBMeta meta = MessageFile.decode(content, StablePBMeta.parser()).orElse(null);
-            PeerId candidate = new PeerId();
-            if (meta == null || meta.getTerm() < 0 || !candidate.parse(meta.getVotedfor()))
+            TermVote vote = TermVote.decode(content).orElse(null);
+            if (vote == null)
                 return file.path() + " is damaged";
-            stored = new TermVote(meta.getTerm(), candidate);
+            stored = vote;
             return null;
         } catch (IOException | CorruptStateFileException e) {
             return file.path() + " cannot be read: " + IoReason.of(e);
@@ -121,8 +138,7 @@ final class VoteStorage implements RaftMetaStorage {
             return true;
         Runnable onEnd = listener.onWrite();
         try {
-            file.write(MessageFile.encode(StablePBMeta.newBuilder().setTerm(vote.term())
-                    .setVotedfor(vote.candidate().toString()).build()));
+            file.write(vote.encode());
             stored = vote;
             return true;
         } catch (IOException e) {

@@ -10,7 +10,10 @@ import io.tidemark.common.port.DiskFile;
 import io.tidemark.deploy.recover.FoundTransactions.IncompleteTransaction;
 import io.tidemark.replication.directory.KafkaLogs;
 import io.tidemark.replication.directory.StoredLog;
+import io.tidemark.replication.log.LogConfig.RecordRules;
 import io.tidemark.replication.record.BatchScanner;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -21,8 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Consumer;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.Record;
 
 /** Reads a whole log of {@code __transaction_state} on a stopped node, once. Changes nothing. */
 final class TransactionLogScan {
@@ -54,9 +55,12 @@ final class TransactionLogScan {
     private Optional<String> replay(DiskFile segment) throws IOException {
         BatchScanner scanner = BatchScanner.ofBatches(segment, Math.toIntExact(segment.size()), window);
         for (; scanner.peek() == BatchScanner.Found.BATCH; scanner.advance()) {
-            try {
-                MemoryRecords.readableRecords(batch(scanner, segment)).records().forEach(this::replay);
-            } catch (RuntimeException malformed) {
+            RecordBatch batch = new RecordBatch().wrap(batch(scanner, segment), 0);
+            try (RecordInput records = new RecordInput(batch)) {
+                for (int i = 0; i < batch.recordCount(); i++)
+                    replayNext(records);
+                records.requireEnd();
+            } catch (IOException | RuntimeException malformed) {
                 return Optional.of("the record at offset " + scanner.batch().baseOffset() + " is malformed");
             }
         }
@@ -73,8 +77,11 @@ final class TransactionLogScan {
         return large.flip();
     }
 
-    private void replay(Record encoded) {
-        TransactionRecord record = format.read(encoded.key(), encoded.value());
+    private void replayNext(RecordInput records) throws IOException {
+        records.next(RecordRules.MAX_UNPACKED_BYTES);
+        ByteBuffer key = records.bytes(records.number());
+        TransactionRecord record = key == null ? null : format.read(key, records.bytes(records.number()));
+        records.skipRemaining();
         if (record == null)
             return;
         if (record.markerCopy() != null)

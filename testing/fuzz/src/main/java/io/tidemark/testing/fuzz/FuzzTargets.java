@@ -1,6 +1,8 @@
 package io.tidemark.testing.fuzz;
 
 import io.tidemark.broker.backup.restore.BackupFuzzer;
+import io.tidemark.broker.fetch.TaggedFieldFuzzer;
+import io.tidemark.broker.http.RequestLineFuzzer;
 import io.tidemark.broker.search.BatchFuzzer;
 import io.tidemark.broker.search.FilterFuzzer;
 import io.tidemark.common.config.ConfigFuzzer;
@@ -9,9 +11,11 @@ import io.tidemark.common.schema.parse.PayloadFuzzer;
 import io.tidemark.common.schema.parse.SchemaFuzzer;
 import io.tidemark.common.text.PatternFuzzer;
 import io.tidemark.common.wire.RequestFuzzer;
+import io.tidemark.controller.storage.VoteFileFuzzer;
 import io.tidemark.deploy.adopt.KafkaMetadataFuzzer;
 import io.tidemark.deploy.container.VariablesFuzzer;
 import io.tidemark.deploy.recover.RecoveryFuzzer;
+import io.tidemark.deploy.recover.StoredLogFuzzer;
 import io.tidemark.replication.tier.RemoteObjectFuzzer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +39,14 @@ public final class FuzzTargets {
             Map.entry("payloads", PayloadFuzzer::new),
             Map.entry("recovery", RecoveryFuzzer::new),
             Map.entry("remote-objects", RemoteObjectFuzzer::new),
+            Map.entry("request-lines", RequestLineFuzzer::new),
             Map.entry("requests", RequestFuzzer::new),
             Map.entry("sasl", SaslFuzzer::new),
             Map.entry("schemas", SchemaFuzzer::new),
-            Map.entry("variables", VariablesFuzzer::new)));
+            Map.entry("stored-logs", StoredLogFuzzer::new),
+            Map.entry("tagged-fields", TaggedFieldFuzzer::new),
+            Map.entry("variables", VariablesFuzzer::new),
+            Map.entry("votes", VoteFileFuzzer::new)));
 
     private static @Nullable BoundedTarget running;
 

@@ -1,0 +1,72 @@
+package io.tidemark.broker.fetch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.controller.call.StallFields;
+import io.tidemark.controller.call.StallReport;
+import io.tidemark.replication.fetch.ShardFetchSession;
+import io.tidemark.testing.fuzz.FuzzInput;
+import io.tidemark.testing.fuzz.FuzzTarget;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/** Our tagged fields of fetches and heartbeats: any content is read within its bounds, and a consumer's is ignored. */
+public final class TaggedFieldFuzzer implements FuzzTarget {
+    private static final int FIRST_TAG = 10_000;
+
+    @Override
+    public List<byte[]> validInputs() {
+        FetchRequestData fetch = new FetchRequestData();
+        PipelineFields.setInFlight(fetch, 2);
+        FetchResponseData.PartitionData partition = new FetchResponseData.PartitionData();
+        ShardHints.set(partition, 1);
+        StallReport.Builder report = StallReport.newBuilder().setStuckMs(1).setProbeAgeMs(2);
+        report.addTopicsBuilder().setName("orders").addPartitions(3);
+        BrokerHeartbeatRequestData heartbeat = new BrokerHeartbeatRequestData();
+        StallFields.add(heartbeat, report.build());
+        return Stream.of(fetch, partition, heartbeat).map(each -> each.unknownTaggedFields().getFirst())
+                .map(field -> FuzzInput.of(field.tag() - FIRST_TAG, field.data())).toList();
+    }
+
+    @Override
+    public boolean accepts(byte[] input) {
+        FuzzInput in = new FuzzInput(input);
+        RawTaggedField field = new RawTaggedField(FIRST_TAG + in.index(256), in.rest());
+        return isPipelining(field) || isStallReport(field)
+                || ShardHints.of(with(field, new FetchResponseData.PartitionData())) != ShardHints.NONE;
+    }
+
+    private static boolean isPipelining(RawTaggedField field) {
+        assertThat(PipelineFields.offsets(with(field, new FetchResponseData())).remaining())
+                .isIn(0, field.size() / Long.BYTES);
+        FetchRequestData fetch = with(field, new FetchRequestData());
+        assertThat(PipelineFields.inFlight(fetch)).isZero();
+        fetch.replicaState().setReplicaId(1);
+        assertThat(PipelineFields.inFlight(fetch)).isBetween(0, ShardFetchSession.MAX_IN_FLIGHT);
+        return PipelineFields.isAccepted(PipelineFields.answer(fetch, new FetchResponseData(), List.of()));
+    }
+
+    private static boolean isStallReport(RawTaggedField field) {
+        BrokerHeartbeatResponseData response = with(field, new BrokerHeartbeatResponseData());
+        if (StallFields.wantsProbe(response))
+            assertThat(StallFields.isAcknowledged(response)).isTrue();
+        StallReport report = StallFields.read(with(field, new BrokerHeartbeatRequestData()));
+        if (report == null)
+            return false;
+        BrokerHeartbeatRequestData again = new BrokerHeartbeatRequestData();
+        StallFields.add(again, report);
+        assertThat(StallFields.read(again)).isEqualTo(report);
+        return true;
+    }
+
+    private static <T extends Message> T with(RawTaggedField field, T message) {
+        message.unknownTaggedFields().add(field);
+        return message;
+    }
+}

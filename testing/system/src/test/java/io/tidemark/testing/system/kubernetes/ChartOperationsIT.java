@@ -37,7 +37,7 @@ class ChartOperationsIT {
     void startCluster(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         testbed = new KubernetesTestbed(directory);
         testbed.up();
-        testbed.loadImage(IMAGE + ":old", IMAGE + ":new");
+        testbed.loadImage(KubernetesTestbed.ROOT, IMAGE + ":old", IMAGE + ":new");
         release = new HelmRelease(testbed, "operations");
         release.createNamespace();
     }

@@ -30,10 +30,10 @@ record KubernetesTestbed(Path directory) {
         output(script("down"));
     }
 
-    /** Builds the distribution's image, and moves it to the node under these names. */
-    void loadImage(String... names) throws Exception {
+    /** Builds the image of a clone's distribution, and moves it to the node under these names. */
+    void loadImage(Path clone, String... names) throws Exception {
         Command docker = Command.in(directory, "docker");
-        Command build = docker.with("build", "--force-rm", ROOT.resolve("deploy").toString());
+        Command build = docker.with("build", "--force-rm", clone.resolve("deploy").toString());
         for (String name : names)
             build = build.with("--tag", name);
         output(build);

@@ -42,6 +42,12 @@ public final class Releases implements NodeLauncher {
         return root.resolve(built.out().strip()).resolve("bin/tidemark");
     }
 
+    /** Whether the earlier release lacks the operations that the console and {@code topics describe} send to nodes. */
+    boolean predatesConsole() throws Exception {
+        return Command.in(Path.of(System.getProperty("java.io.tmpdir")), earlier.toString(), "--version")
+                .output().contains(" 0.1.0");
+    }
+
     void upgrade(int node) {
         upgraded.add(node);
     }

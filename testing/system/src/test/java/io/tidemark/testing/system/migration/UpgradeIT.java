@@ -38,7 +38,7 @@ class UpgradeIT {
     /** This node is killed instead of stopped, so that each release recovers the other's files. */
     private static final int KILLED = 2;
 
-    /** The earlier release must keep this config of a topic, though it does not show it. */
+    /** A release before 1.0.0 must keep this config of a topic, though it does not show it. */
     private static final String NEW_KEY = "confluent.value.schema.validation";
 
     private final List<String> users = new ArrayList<>();
@@ -138,11 +138,14 @@ class UpgradeIT {
     private void checkMixedCluster(String status) throws Exception {
         assertThat(status).contains("different versions").doesNotContain("features upgrade");
         assertThat(cluster.execute("features upgrade metadata.version=4").exitCode()).isNotZero();
-        assertThat(cluster.run("topics describe shop-lines")).contains("shop-lines-0", "shop-lines-1",
-                "shop-lines-2", "earlier release");
-        for (int i = 0; i < 5 && releases.isUpgraded(1); i++)
-            assertThat(call(HttpRequest.newBuilder(http.resolve("/console/groups"))))
-                    .contains("Some groups are missing");
+        boolean isPartial = releases.predatesConsole();
+        String topic = cluster.run("topics describe shop-lines");
+        assertThat(topic).contains("shop-lines-0", "shop-lines-1", "shop-lines-2");
+        assertThat(topic.contains("earlier release")).as(topic).isEqualTo(isPartial);
+        for (int i = 0; i < 5 && releases.isUpgraded(1); i++) {
+            String page = call(HttpRequest.newBuilder(http.resolve("/console/groups")));
+            assertThat(page.contains("Some groups are missing")).as(page).isEqualTo(isPartial);
+        }
     }
 
     /** Also moves leaders back, so that both releases lead. */

@@ -33,6 +33,8 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.PartitionChanged;
+import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.EventLoopShard;
@@ -132,6 +134,8 @@ public final class TestBroker implements AutoCloseable {
 
     /** Whether clients have ClusterAction, as far as quotas and the limits on connections are concerned. */
     public volatile boolean areClientsBrokers = true;
+    /** The other brokers, which are unreachable by default. */
+    public volatile Peers peers = (_, _, _, _, callback) -> callback.accept(null);
     public final OpenRequests requests = new OpenRequests();
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards;
@@ -201,12 +205,12 @@ public final class TestBroker implements AutoCloseable {
     }
 
     private List<ApiHandler<?, ?>> handlers(Feature feature, Randomness random) {
-        Peers unreachable = (_, _, _, _, callback) -> callback.accept(null);
         BrokerContext context = new BrokerContext(config, feature.clock(), random, shards.shard(0), io,
                 images,
                 host, new ReplicaReadings(host, images), NO_CONTROLLER,
                 new TopicCreator(NO_CONTROLLER),
-                new NoAuthorizer(), () -> unreachable, budgets);
+                new NoAuthorizer(), () -> (id, version, request, timeoutMs, callback) -> peers.send(id,
+                        version, request, timeoutMs, callback), budgets);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
         handlers.addAll(new RecordService(context, feature.verifier(), feature.schemas(), feature.threads())
                 .handlers());
@@ -271,6 +275,13 @@ public final class TestBroker implements AutoCloseable {
             events.add(Events.config(ConfigResourceType.TOPIC, name, topicConfig));
         apply(events.toArray(MetadataRecord[]::new));
         return id;
+    }
+
+    /** Begins the second leader epoch of a topic's first partition, with these replicas, the first of which leads. */
+    public void reassign(Uuid topicId, List<Integer> replicas) {
+        apply(Events.record().setPartitionChanged(PartitionChanged.newBuilder()
+                .setTopicId(UuidValues.of(topicId)).addAllReplicas(replicas).addAllIsr(replicas)
+                .setLeader(replicas.getFirst()).setLeaderEpoch(1).setPartitionEpoch(1)).build());
     }
 
     /** Deletes a topic whose partitions are on this broker. */

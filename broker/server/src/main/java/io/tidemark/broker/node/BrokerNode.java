@@ -362,8 +362,10 @@ final class BrokerNode {
         if (http != null)
             http.close();
         handOver();
-        network.close();
         BrokerServices running = services;
+        if (running != null)
+            running.records().awaitInDoubtWrites();
+        network.close();
         if (running != null)
             running.close();
         shard().execute(connections::close);

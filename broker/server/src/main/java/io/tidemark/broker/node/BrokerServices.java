@@ -63,6 +63,7 @@ final class BrokerServices {
     private final QuotaService quotas;
     private final RegistryService registry;
     private final ConsoleService console;
+    private final RecordService records;
     private final List<BrokerService> services = new ArrayList<>();
 
     /**
@@ -85,6 +86,9 @@ final class BrokerServices {
         console = new ConsoleService(context.consoleLinks(), heapBytes);
         quotas = new QuotaService(context, network.addressQuotas());
         status = new StatusService(context, replicas, isStopping);
+        records = new RecordService(broker, transactions.verifier(), registry.validation(),
+                ValidationThreads.of(Runtime.getRuntime().availableProcessors(),
+                        replicas.host().shards().size(), faults));
         // Deltas are applied in this order, and services are closed in the reverse one. The replicas must be first:
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
         Collections.addAll(services, replicas, new CoordinatorService(broker), share, groups, transactions,
@@ -108,9 +112,7 @@ final class BrokerServices {
                         Map.of(StateKind.OFFSETS, groups.coordinators()::keptTopics, StateKind.SHARES,
                                 share.coordinators()::storedTopics)),
                 new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
-                new RecordService(broker, transactions.verifier(), registry.validation(),
-                        ValidationThreads.of(Runtime.getRuntime().availableProcessors(),
-                                replicas.host().shards().size(), faults)),
+                records,
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, faults),
@@ -157,6 +159,10 @@ final class BrokerServices {
     /** Returns the replicas, whose damage, log ends and load are reported to the controllers. */
     ReplicaService replicas() {
         return replicas;
+    }
+
+    RecordService records() {
+        return records;
     }
 
     RegistryService registry() {

@@ -88,7 +88,9 @@ final class TransactionServer {
                 MemoryBudgets.unlimited(), new DeletedTopicMarkers(images, (_, _) -> {}));
         requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier, (_, _) -> {
             throw new AssertionError("no simulated topic validates schemas");
-        }, SpareThreads.NONE));
+        }, SpareThreads.NONE, (_, _, _, _, _) -> {
+            throw new AssertionError("all simulated producers are idempotent");
+        }));
         requests.add(new InitProducerIdApi(
                 new ProducerIdBlocks(incarnation.first(), incarnation.broker().id, incarnation::epoch,
                         (_, _, body, _, _, _) -> {

@@ -14,4 +14,9 @@ public interface ProduceListener {
 
     /** Called with the result as soon as it is known, at the latest when the request times out. */
     void answered(ProduceResult produceResult);
+
+    /** Called instead of {@link #answered} if the request fails after its batch was appended. */
+    default void failedAfterAppend(ProduceResult failure, UncommittedBatch batch) {
+        answered(failure);
+    }
 }

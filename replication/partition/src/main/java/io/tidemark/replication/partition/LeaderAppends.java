@@ -168,7 +168,7 @@ final class LeaderAppends {
         if (isUnbudgeted)
             local.log().write();
         appendedThisTurn.add(new PendingProduce(isUnbudgeted ? request.withoutRecords() : request, success,
-                context.nowMs()));
+                isr.registration().leaderEpoch(), context.nowMs()));
     }
 
     /** Writes all batches of the turn at once, then answers their requests or adds them to the pending ones. */
@@ -208,7 +208,9 @@ final class LeaderAppends {
         List<PendingProduce> unwritten = appendedThisTurn;
         appendedThisTurn = new ArrayList<>(0);
         Errors error = local.log().isOffline() ? Errors.KAFKA_STORAGE_ERROR : Errors.NOT_LEADER_OR_FOLLOWER;
-        for (PendingProduce each : unwritten)
-            each.request().refuse(ProduceResult.failed(error));
+        for (PendingProduce each : unwritten) {
+            each.request().listener().recordsDone();
+            each.fail(ProduceResult.failed(error));
+        }
     }
 }

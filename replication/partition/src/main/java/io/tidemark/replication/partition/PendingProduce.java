@@ -2,13 +2,14 @@ package io.tidemark.replication.partition;
 
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.request.UncommittedBatch;
 
 /**
  * A produce request whose batch is in the log, or will be at the end of the turn, and that is not answered yet.
  *
  * @param sinceMs when it started to wait
  */
-record PendingProduce(ProduceRequest request, ProduceResult success, long sinceMs) {
+record PendingProduce(ProduceRequest request, ProduceResult success, int leaderEpoch, long sinceMs) {
     /** The offset that the high watermark must reach. */
     long requiredOffset() {
         return success.lastOffset() + 1;
@@ -23,6 +24,6 @@ record PendingProduce(ProduceRequest request, ProduceResult success, long sinceM
     }
 
     void fail(ProduceResult result) {
-        request.listener().answered(result);
+        request.listener().failedAfterAppend(result, new UncommittedBatch(leaderEpoch, success, deadlineMs()));
     }
 }

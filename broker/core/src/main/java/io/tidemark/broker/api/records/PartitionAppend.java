@@ -7,6 +7,7 @@ import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaDeparture;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.request.UncommittedBatch;
 import io.tidemark.replication.traffic.TopicTraffic;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -35,6 +36,7 @@ final class PartitionAppend implements ProduceListener {
     private @Nullable ReplicaDeparture departure;
     private ValidatedAppends.@Nullable BatchFindings findings;
     private @Nullable RecordChecks earlyChecks;
+    private @Nullable InDoubtWrites inDoubt;
 
     /**
      * Creates an append that is open if the batch is valid, and refused otherwise.
@@ -71,6 +73,11 @@ final class PartitionAppend implements ProduceListener {
     /** Sets where the result is counted. Called on the partition's shard. */
     void countIn(TopicTraffic counts) {
         traffic = counts;
+    }
+
+    /** Has the next leader asked for the batch if this one is replaced before the commit. Called on the partition's shard. */
+    void resolveDoubtsIn(InDoubtWrites writes) {
+        inDoubt = writes;
     }
 
     /** Returns whether the batch has no condition, or one that holds. */
@@ -155,6 +162,14 @@ final class PartitionAppend implements ProduceListener {
         if (departure != null)
             departure.writeAnswered();
         request.countDown();
+    }
+
+    @Override
+    public void failedAfterAppend(ProduceResult failure, UncommittedBatch appended) {
+        if (inDoubt == null)
+            answered(failure);
+        else
+            inDoubt.resolve(openTarget(), appended, failure, this);
     }
 
     ProduceResult result() {

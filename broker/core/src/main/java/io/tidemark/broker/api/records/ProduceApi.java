@@ -5,7 +5,9 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.AppendCondition;
+import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.produce.SpareThreads;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -45,15 +48,19 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     private final MetadataCache images;
     private final ReplicaHost replicas;
     private final Map<ShardReplicas, ParallelChecks> checks = new HashMap<>();
+    private final Map<ShardReplicas, InDoubtWrites> inDoubt = new HashMap<>();
     private final ValidatedAppends validated;
     private final TransactionalAppends transactional;
 
     /** @param clock for the validation of timestamps */
     public ProduceApi(MetadataCache images, ReplicaHost replicas, Clock clock,
-            TransactionVerification verification, SchemaValidation schemas, SpareThreads threads) {
+            TransactionVerification verification, SchemaValidation schemas, SpareThreads threads,
+            Peers peers) {
         this.images = images;
         this.replicas = replicas;
         replicas.shards().forEach(each -> checks.put(each, new ParallelChecks(each.shard(), threads, clock)));
+        replicas.shards()
+                .forEach(each -> inDoubt.put(each, new InDoubtWrites(each.shard(), clock, images, peers)));
         validated = new ValidatedAppends(schemas, replicas.shards(), clock);
         transactional = new TransactionalAppends(verification);
     }
@@ -92,6 +99,12 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
                         _ -> new ArrayList<>()).add(append);
         }
         byShard.forEach((on, writes) -> dispatch(on, writes, request));
+    }
+
+    /** Returns a future that completes when no write waits for the answer of a new leader. Safe on any thread. */
+    CompletableFuture<Void> whenDoubtsResolved() {
+        return CompletableFuture.allOf(
+                inDoubt.values().stream().map(InDoubtWrites::whenIdle).toArray(CompletableFuture<?>[]::new));
     }
 
     private void dispatch(ShardReplicas on, List<PartitionAppend> writes,
@@ -162,6 +175,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         append.countIn(partition.traffic());
+        if (body.acks() == ProduceRequest.ALL && BatchFrame.producerId(append.openBatch()) < 0)
+            append.resolveDoubtsIn(Objects.requireNonNull(inDoubt.get(on)));
         switch (check(on, partition, append)) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,
                     AppendOrigin.CLIENT, body.acks(), body.timeoutMs(), ProduceRequest.ANY_EPOCH, append));

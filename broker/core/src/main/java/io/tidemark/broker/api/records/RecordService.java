@@ -15,12 +15,14 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.port.StateKind;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Serves the requests that write and read the records of partitions. */
 public final class RecordService implements BrokerService {
     private final BrokerContext context;
-    private final TransactionVerification verifier;
-    private final SchemaValidation schemas;
+    private final ProduceApi produce;
     private final SpareThreads threads;
 
     /**
@@ -30,9 +32,9 @@ public final class RecordService implements BrokerService {
     public RecordService(BrokerContext context, TransactionVerification verifier, SchemaValidation schemas,
             SpareThreads threads) {
         this.context = context;
-        this.verifier = verifier;
-        this.schemas = schemas;
         this.threads = threads;
+        produce = new ProduceApi(context.images(), context.replicas(), context.clock(), verifier, schemas,
+                threads, context.peers().get());
     }
 
     @Override
@@ -44,11 +46,20 @@ public final class RecordService implements BrokerService {
                 config.get(ReplicationKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS), context.randomness()));
         FetchSessionFactory sessions = new FetchSessionFactory(images, replicas,
                 context.budgets().of(StateKind.SESSIONS));
-        return List.of(new ProduceApi(images, replicas, context.clock(), verifier, schemas, threads),
+        return List.of(produce,
                 new FetchApi(images, sessions, connections,
                         config.get(ReplicationKeys.FETCH_MAX_BYTES), config.usesRackAwareSelector()),
                 new ListOffsetsApi(config, images, replicas), new OffsetForLeaderEpochApi(images, replicas),
                 new DeleteRecordsApi(images, replicas), new DescribeProducersApi(images, replicas));
+    }
+
+    /** Waits until the writes that a hand-over has left {@linkplain InDoubtWrites in doubt} are answered. */
+    public void awaitInDoubtWrites() throws InterruptedException {
+        try {
+            produce.whenDoubtsResolved().get(InDoubtWrites.MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            // Their clients send them again when the connections close.
+        }
     }
 
     @Override

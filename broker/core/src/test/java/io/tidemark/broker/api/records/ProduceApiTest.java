@@ -18,6 +18,8 @@ import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
 import io.tidemark.common.port.SystemClock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
@@ -271,6 +274,46 @@ class ProduceApiTest {
                     produce(-1, to("e", elsewhere, part(0, records(T0)))));
             assertThat(error(only(response))).as("version %s", version)
                     .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+    }
+
+    @Test
+    void replacedLeaderAcknowledgesWhatItsSuccessorHasCommitted() throws Exception {
+        assertThat(writeTwiceAndReassign(List.of(TestBroker.OTHER, TestBroker.SELF)))
+                .containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void removedLeaderAcknowledgesWhatItsSuccessorHasCommitted() throws Exception {
+        assertThat(writeTwiceAndReassign(List.of(TestBroker.OTHER)))
+                .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+
+    /** Returns the results of two batches, of which the next leader has only the first. */
+    private List<Errors> writeTwiceAndReassign(List<Integer> replicas) throws Exception {
+        Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
+        broker.setOnTopic("two", "min.insync.replicas", "2");
+        try (TestBroker next = new TestBroker(Files.createDirectory(root.resolve("next")));
+                RawClient client = broker.connect()) {
+            next.topicElsewhere("t");
+            assertThat(next.topic("two", 1)).isEqualTo(two);
+            write(next, BY_ID_VERSION, "two", two, 0, records(T0));
+            next.reassign(two, List.of(TestBroker.SELF));
+            next.sendAndReceive(ApiKeys.FETCH, ApiKeys.FETCH.latestVersion(), new FetchRequestData());
+            broker.peers = (_, version, request, _, callback) -> {
+                try {
+                    callback.accept(next.sendAndReceive(ApiKeys.FETCH, version, request));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            };
+            for (int i = 0; i < 2; i++)
+                client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                        produce(-1, to("two", two, part(0, records(T0))))));
+            Waits.until("both are appended", () -> broker.endOf("two", 0) == 2);
+            broker.reassign(two, replicas);
+            return List.of(error(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION))),
+                    error(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION))));
         }
     }
 

@@ -1,0 +1,211 @@
+package io.tidemark.broker.api.records;
+
+
+import io.tidemark.broker.peer.Peers;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.request.ProduceListener;
+import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.request.UncommittedBatch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchRequestData.ReplicaState;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchMetadata;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The batches without a producer id that were waiting for replication when their leader was replaced. The new leader
+ * usually has many of them, and would store their retries again. So it is asked where the old epoch ends in its log.
+ * A batch before that end succeeds once the high watermark has passed it; any other fails. Owned by the shard.
+ */
+final class InDoubtWrites {
+    /** How long a write waits for the new leader. It delays the later responses of its connection meanwhile. */
+    static final int MAX_WAIT_MS = 2_000;
+    /** The most writes that wait; a further one fails at once. */
+    static final int MAX_WRITES = 10_000;
+    static final int POLL_MS = 20;
+    /** The time for clients to read their responses before a stopping broker closes their connections. */
+    static final int LINGER_MS = 100;
+    private static final short VERSION = ApiKeys.FETCH.latestVersion(false);
+
+    private record InDoubtWrite(TopicIdPartition partition, UncommittedBatch batch, ProduceResult failure,
+            ProduceListener listener, long deadlineMs) {
+        PartitionOfTopicId key() {
+            return new PartitionOfTopicId(partition.topicId(), partition.partition());
+        }
+    }
+
+    private record PartitionOfTopicId(Uuid topicId, int index) {}
+
+    private final Shard shard;
+    private final Clock clock;
+    private final Supplier<ClusterImage> images;
+    private final Peers peers;
+    /** The brokers that have a request in flight. */
+    private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
+    private List<InDoubtWrite> writes = new ArrayList<>();
+    private boolean isPolling;
+    private long idleFromMs = Long.MIN_VALUE;
+
+    InDoubtWrites(Shard shard, Clock clock, Supplier<ClusterImage> images, Peers peers) {
+        this.shard = shard;
+        this.clock = clock;
+        this.images = images;
+        this.peers = peers;
+    }
+
+    /** Answers a write with its success if a later leader commits it in time, and otherwise with the failure. */
+    void resolve(TopicIdPartition partition, UncommittedBatch batch, ProduceResult failure,
+            ProduceListener listener) {
+        shard.requireOwner(this);
+        InDoubtWrite write = new InDoubtWrite(partition, batch, failure, listener,
+                Math.min(batch.deadlineMs(), clock.monotonicMs() + MAX_WAIT_MS));
+        if (writes.size() < MAX_WRITES && mayWait(write) && schedulePoll(0))
+            writes.add(write);
+        else
+            listener.answered(failure);
+    }
+
+    private boolean mayWait(InDoubtWrite write) {
+        return clock.monotonicMs() < write.deadlineMs() && successor(write) != null;
+    }
+
+    /** Returns the write's partition if it has a leader in a later epoch, otherwise null. */
+    private @Nullable PartitionImage successor(InDoubtWrite write) {
+        PartitionImage now = images.get().topics().partition(write.partition().topicId(),
+                write.partition().partition());
+        return now != null && now.leader() != PartitionImage.NO_LEADER
+                && now.leaderEpoch() > write.batch().leaderEpoch() ? now : null;
+    }
+
+    /** Returns false if the shard has stopped. */
+    private boolean schedulePoll(int delayMs) {
+        try {
+            if (!isPolling)
+                shard.schedule(delayMs, this::poll);
+            isPolling = true;
+            return true;
+        } catch (RejectedExecutionException stopped) {
+            return false;
+        }
+    }
+
+    private void poll() {
+        isPolling = false;
+        boolean continues = !writes.isEmpty() && schedulePoll(POLL_MS);
+        answer(write -> continues && mayWait(write) ? null : write.failure());
+        Map<Integer, Map<PartitionOfTopicId, FetchPartition>> byLeader = new HashMap<>();
+        for (InDoubtWrite write : writes) {
+            PartitionImage now = successor(write);
+            if (now != null && !asked.contains(now.leader()))
+                byLeader.computeIfAbsent(now.leader(), _ -> new HashMap<>()).computeIfAbsent(write.key(),
+                        _ -> query(write, now.leaderEpoch()));
+        }
+        byLeader.forEach(this::ask);
+    }
+
+    /** A fetch beyond every log's end diverges (KIP-595): it gets the epoch's end, the log's offsets, and no records. */
+    private static FetchPartition query(InDoubtWrite write, int currentEpoch) {
+        return new FetchPartition().setPartition(write.partition().partition())
+                .setCurrentLeaderEpoch(currentEpoch)
+                .setLastFetchedEpoch(write.batch().leaderEpoch())
+                .setFetchOffset(Long.MAX_VALUE);
+    }
+
+    private void ask(int leader, Map<PartitionOfTopicId, FetchPartition> queries) {
+        FetchRequestData request = new FetchRequestData()
+                .setReplicaState(new ReplicaState().setReplicaId(FetchRequest.DEBUGGING_CONSUMER_ID))
+                .setSessionEpoch(FetchMetadata.FINAL_EPOCH);
+        queries.forEach((key, query) -> request.topics()
+                .add(new FetchTopic().setTopicId(key.topicId()).setPartitions(List.of(query))));
+        asked.add(leader);
+        peers.send(leader, VERSION, request, MAX_WAIT_MS, response -> {
+            asked.remove(leader);
+            if (response instanceof FetchResponseData data)
+                shard.dispatch(() -> onResponse(queries, data), () -> {});
+        });
+    }
+
+    private void onResponse(Map<PartitionOfTopicId, FetchPartition> queries, FetchResponseData response) {
+        Map<PartitionOfTopicId, PartitionData> logs = new HashMap<>();
+        for (FetchableTopicResponse topic : response.responses()) {
+            for (PartitionData each : topic.partitions())
+                logs.put(new PartitionOfTopicId(topic.topicId(), each.partitionIndex()), each);
+        }
+        answer(write -> {
+            FetchPartition query = queries.get(write.key());
+            PartitionData log = logs.get(write.key());
+            return query != null && log != null && query.lastFetchedEpoch() == write.batch().leaderEpoch()
+                    ? resultOf(write, log) : null;
+        });
+    }
+
+    /** Returns null while the outcome is open. Below its start, a log has no epochs that could prove anything. */
+    private static @Nullable ProduceResult resultOf(InDoubtWrite write, PartitionData log) {
+        if (log.errorCode() != Errors.NONE.code())
+            return null;
+        ProduceResult success = write.batch().success();
+        boolean hasBatch = log.divergingEpoch().epoch() == write.batch().leaderEpoch()
+                && log.divergingEpoch().endOffset() > success.lastOffset()
+                && log.logStartOffset() <= success.baseOffset();
+        if (!hasBatch)
+            return write.failure();
+        return log.highWatermark() > success.lastOffset() ? success : null;
+    }
+
+    /** Answers the writes that have a result. A listener may add further ones. */
+    private void answer(Function<InDoubtWrite, @Nullable ProduceResult> results) {
+        List<InDoubtWrite> before = writes;
+        writes = new ArrayList<>();
+        for (InDoubtWrite write : before) {
+            ProduceResult result = results.apply(write);
+            if (result == null) {
+                writes.add(write);
+            } else {
+                idleFromMs = clock.monotonicMs() + LINGER_MS;
+                write.listener().answered(result);
+            }
+        }
+    }
+
+    /** Returns a future that completes when the clients' connections may be closed. Safe on any thread. */
+    CompletableFuture<Void> whenIdle() {
+        CompletableFuture<Void> idle = new CompletableFuture<>();
+        completeWhenIdle(idle, 0);
+        return idle;
+    }
+
+    private void completeWhenIdle(CompletableFuture<Void> idle, int delayMs) {
+        try {
+            shard.schedule(delayMs, () -> {
+                if (writes.isEmpty() && clock.monotonicMs() >= idleFromMs)
+                    idle.complete(null);
+                else
+                    completeWhenIdle(idle, POLL_MS);
+            });
+        } catch (RejectedExecutionException stopped) {
+            idle.complete(null);
+        }
+    }
+}

@@ -13,7 +13,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchMetadata;
 
 /**
- * Counts the bytes of Fetch responses. One that exceeds the limit is sent without its records, and does not count: the
+ * Counts the bytes of Fetch responses. One that the meter does not admit is sent without its records, and does not count: the
  * client fetches them again after the delay.
  */
 final class ConsumedBytes implements QuotaRule<FetchRequestData, FetchResponseData> {

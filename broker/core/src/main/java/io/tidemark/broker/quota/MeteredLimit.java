@@ -15,9 +15,9 @@ record MeteredLimit(double perSecond, UsageMeter meter, Clock clock) {
         return meter.charge(amount, perSecond, clock.monotonicMs());
     }
 
-    /** Records an amount unless it exceeds the limit. */
+    /** As {@link UsageMeter#admitOnCredit}. */
     Admission admit(long amount) {
-        return meter.admit(amount, perSecond, clock.monotonicMs());
+        return meter.admitOnCredit(amount, perSecond, clock.monotonicMs());
     }
 
     /** Records an amount that causes no delay itself. */

@@ -1,5 +1,6 @@
 package io.tidemark.common.quota;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +11,18 @@ import org.jspecify.annotations.Nullable;
  * <p>The first delay is the one of {@link WindowedRate}, as in Kafka. With that alone, a client that always sends as
  * much as it may would use the limit of all windows at once whenever they have run out, and hardly anything in between.
  * So once a client was delayed, its usage is also spread evenly, until it keeps to the limit for as long as the windows
- * last.
+ * last. What it leaves unused after a delay is saved for its next burst.
  */
 public final class UsageMeter {
+    /**
+     * The most credit; longer delays would hold up heartbeats on the same connection. It is no multiple of a second, which a
+     * full response takes, so refused clients return before those that were served.
+     */
+    private static final long MAX_DEBT_MS = 3_500;
+    private static final long MAX_JITTER_MS = 500;
+    /** The golden section of the jitter's range, whose multiples cover it evenly. */
+    private static final long JITTER_STEP_MS = 309;
+
     /**
      * The last delay.
      *
@@ -36,6 +46,7 @@ public final class UsageMeter {
 
     /** When the usage since the first delay would end if it were spread evenly, in nanoseconds. */
     private final AtomicLong spreadUntil = new AtomicLong(Long.MIN_VALUE);
+    private final AtomicLong refusals = new AtomicLong();
     private volatile long lastUsedMs;
     private volatile @Nullable Delay lastDelay;
     private volatile boolean isForgiven;
@@ -87,7 +98,7 @@ public final class UsageMeter {
 
     /** Here only the earlier amounts count: since the usage is spread, a large one delays the next. */
     private Admission admitSpread(long amount, double limit, long nowMs) {
-        long delayMs = Math.max(rate.delayMs(limit, nowMs), aheadMs(spreadUntil.get(), nowMs));
+        long delayMs = debtMs(limit, nowMs);
         if (delayMs > 0)
             return new Admission(false, delayed(delayMs, limit, nowMs));
         rate.add(amount, nowMs);
@@ -95,10 +106,31 @@ public final class UsageMeter {
         return new Admission(true, 0);
     }
 
+    /**
+     * As {@link #admit}, for clients that wait out their delays. While the usage is spread, it records the amount first
+     * and delays its client afterwards, so that clients take turns. Those that it has to refuse get different delays: if
+     * they returned at the same moment, the nearest one would always win.
+     */
+    public Admission admitOnCredit(long amount, double limit, long nowMs) {
+        if (!isDelayed(nowMs))
+            return admit(amount, limit, nowMs);
+        lastUsedMs = nowMs;
+        long excessMs = debtMs(limit, nowMs) - MAX_DEBT_MS;
+        if (excessMs <= 0)
+            return new Admission(true, charge(amount, limit, nowMs));
+        long jitterMs = refusals.incrementAndGet() * JITTER_STEP_MS % MAX_JITTER_MS;
+        return new Admission(false, delayed(excessMs + jitterMs, limit, nowMs));
+    }
+
+    private long debtMs(double limit, long nowMs) {
+        return Math.max(rate.delayMs(limit, nowMs), aheadMs(spreadUntil.get(), nowMs));
+    }
+
     private long spread(long amount, double limit, long nowMs) {
-        long now = TimeUnit.MILLISECONDS.toNanos(nowMs);
+        long unusedSince = TimeUnit.MILLISECONDS
+                .toNanos(Math.min(nowMs, Objects.requireNonNull(lastDelay).untilMs()));
         long duration = (long) (amount / limit * TimeUnit.SECONDS.toNanos(1));
-        return spreadUntil.updateAndGet(before -> Math.max(before, now) + duration);
+        return spreadUntil.updateAndGet(before -> Math.max(before, unusedSince) + duration);
     }
 
     /** Returns how far the usage is ahead of an even one, beyond the length of one window. */

@@ -205,12 +205,13 @@ public final class TestBroker implements AutoCloseable {
     }
 
     private List<ApiHandler<?, ?>> handlers(Feature feature, Randomness random) {
+        Peers others = (id, version, request, timeoutMs, callback) -> peers.send(id, version, request,
+                timeoutMs, callback);
         BrokerContext context = new BrokerContext(config, feature.clock(), random, shards.shard(0), io,
                 images,
                 host, new ReplicaReadings(host, images), NO_CONTROLLER,
                 new TopicCreator(NO_CONTROLLER),
-                new NoAuthorizer(), () -> (id, version, request, timeoutMs, callback) -> peers.send(id,
-                        version, request, timeoutMs, callback), budgets);
+                new NoAuthorizer(), () -> others, budgets);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
         handlers.addAll(new RecordService(context, feature.verifier(), feature.schemas(), feature.threads())
                 .handlers());

@@ -274,6 +274,11 @@ public final class IsrTracker {
         return staleLeaderCheck.recheck(registration.isr());
     }
 
+    /** As {@link StaleLeaderCheck#isRecentlyCutOff}. */
+    public boolean isRecentlyCutOff() {
+        return staleLeaderCheck.isRecentlyCutOff(registration.isr());
+    }
+
     // ---- ISR changes
 
     /** Proposes to add a follower that has just fetched, if it may join, together with all others that may. */

@@ -13,6 +13,9 @@ import org.apache.kafka.common.TopicIdPartition;
  * the shard; ends with the leader epoch.
  */
 final class StaleLeaderCheck {
+    /** Kafka's default session. After it, writers with acks=1 continue on what may be the last broker. */
+    private static final int RECENT_MS = 9_000;
+
     private final IsrContext context;
     private final TopicIdPartition partition;
     private final Followers followers;
@@ -44,6 +47,22 @@ final class StaleLeaderCheck {
         if (isStale && !isIsolated(isr))
             set(false);
         return isStale;
+    }
+
+    /**
+     * Returns whether the controllers and all other members of the ISR have recently become silent. That shows before
+     * one of those members can be elected.
+     */
+    boolean isRecentlyCutOff(BrokerIds isr) {
+        if (isr.size() < 2 || !context.cluster().mayLackElections())
+            return false;
+        long nowMs = context.nowMs();
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress each = followers.get(i);
+            if (isr.contains(each.brokerId()) && each.lastSeenMs() > nowMs - context.limits().quickLagMs())
+                return false;
+        }
+        return context.cluster().haveControllersAnsweredSince(nowMs - RECENT_MS);
     }
 
     /** Ends the check, because the replica no longer leads. */

@@ -91,6 +91,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         tiering.end();
         isr.end();
         timer.cancel();
+        appends.delayedAcks().end();
         appends.refuseUnwritten();
     }
 
@@ -251,6 +252,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         trimCopyBelow(highWatermark);
         gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
         produces.complete(highWatermark);
+        appends.delayedAcks().release();
         fetches.wake();
         return true;
     }
@@ -424,6 +426,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         advanceHighWatermark();
         checkDeletes();
         isr.checkLag();
+        appends.delayedAcks().release();
         recheckGate();
     }
 

@@ -32,6 +32,7 @@ final class LeaderAppends {
     private final WriteGate gate;
     private final LeaderTimer timer;
     private final RefusedFirstBatches refusedBatches;
+    private final DelayedAcks delayedAcks;
     private List<PendingProduce> appendedThisTurn = new ArrayList<>(0);
     private List<PendingProduce> spare = new ArrayList<>(0);
 
@@ -46,6 +47,11 @@ final class LeaderAppends {
         this.gate = pending.gate();
         this.timer = timer;
         this.refusedBatches = new RefusedFirstBatches(local);
+        this.delayedAcks = new DelayedAcks(context, isr);
+    }
+
+    DelayedAcks delayedAcks() {
+        return delayedAcks;
     }
 
     /** Stages a batch whose leader epoch has been checked, or refuses it. */
@@ -189,7 +195,7 @@ final class LeaderAppends {
     private void written(PendingProduce produce) {
         produce.request().listener().recordsDone();
         if (produce.request().acks() != ProduceRequest.ALL)
-            produce.succeed();
+            delayedAcks.acknowledge(produce);
         else if (isr.isUnderMinIsr())
             produce.fail(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
         else if (produce.requiredOffset() <= local.log().highWatermark())

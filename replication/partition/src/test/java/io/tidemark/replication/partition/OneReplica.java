@@ -96,6 +96,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     public boolean isDamaged;
 
     boolean isSessionExpired;
+    boolean mayLackElections;
     long answeredMs = Long.MAX_VALUE;
     boolean isLeaderStale;
     boolean isLedByAnother;
@@ -243,6 +244,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     @Override
     public boolean isSessionExpired() {
         return isSessionExpired;
+    }
+
+    @Override
+    public boolean mayLackElections() {
+        return mayLackElections;
     }
 
     @Override

@@ -1,0 +1,94 @@
+package io.tidemark.replication.partition;
+
+import io.tidemark.replication.partition.OneReplica.ProduceResults;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A leader that reaches only its clients does not acknowledge records that it may have to truncate. */
+class DelayedAcksTest {
+    private final OneReplica it = new OneReplica();
+
+    @Test
+    void replacedLeaderSendsTheWriterOn() {
+        ProduceResults write = delayedWrite();
+        it.follow(2, 2);
+        assertThat(write.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void replicatedWriteIsAcknowledgedAtOnce() {
+        ProduceResults write = delayedWrite();
+        it.followerFetches(2, 1, 1);
+        it.followerFetches(3, 1, 1);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void writeIsAcknowledgedWhenTheControllersRespond() {
+        ProduceResults write = delayedWrite();
+        it.mayLackElections = false;
+        checkAfterMs(0);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void writeIsAcknowledgedAtItsTimeout() {
+        ProduceResults write = delayedWrite();
+        checkAfterMs(1_000);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void lastBrokerContinuesAfterNineSeconds() {
+        cutOff(1, 2, 3);
+        it.passMs(8_200);
+        ProduceResults write = it.produce(1);
+        assertThat(write.isWaiting()).isTrue();
+        checkAfterMs(100);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void nothingIsDelayedWhileAMemberFetches() {
+        cutOff(1, 2, 3);
+        it.followerFetches(2, 0, 1);
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void nothingIsDelayedWithoutOtherMembers() {
+        cutOff(1);
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void acksZeroAndWritesBeyondTheBoundAreNotDelayed() {
+        cutOff(1, 2, 3);
+        assertThat(it.produce(0).error()).isEqualTo(Errors.NONE);
+        for (int i = 0; i < it.context().limits().maxWaitingProduces(); i++)
+            assertThat(it.produce(1).isWaiting()).isTrue();
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    private ProduceResults delayedWrite() {
+        cutOff(1, 2, 3);
+        ProduceResults write = it.produce(1);
+        checkAfterMs(250);
+        assertThat(write.isWaiting()).isTrue();
+        return write;
+    }
+
+    private void cutOff(int... isr) {
+        it.lead(1, isr);
+        it.answeredMs = it.nowMs();
+        it.passMs(750);
+        it.mayLackElections = true;
+    }
+
+    private void checkAfterMs(long ms) {
+        it.passMs(ms);
+        it.run(() -> it.partition.checkLag(false));
+    }
+}

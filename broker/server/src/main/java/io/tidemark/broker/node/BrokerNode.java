@@ -74,7 +74,6 @@ final class BrokerNode {
     /** How long handing over the leadership of partitions may take at a shutdown, in milliseconds. */
     private static final int HAND_OVER_MS = 10_000;
 
-    private static final int CONNECT_TIMEOUT_MS = 500;
     private static final int REST_MS = 5_000;
     private static final int MAX_WAITING_IO = 1 << 17;
     private static final int WORKERS = 2;
@@ -138,7 +137,7 @@ final class BrokerNode {
                 budgets.of(StateKind.CONNECTIONS));
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
         logins = PeerLogins.of(config, NodeConfig.Role.BROKER);
-        connections = new RpcControllerCalls(shard(), transport(), voters, CONNECT_TIMEOUT_MS);
+        connections = new RpcControllerCalls(shard(), transport(), voters, RpcControllerCalls.CONNECT_TIMEOUT_MS);
     }
 
     private ControllerCalls newCalls() {

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * node.
  */
 final class ControllerAdmission {
-    private static final int CONNECT_TIMEOUT_MS = 250;
     /** A voter that lags may still name the former directory after its removal. */
     private static final int MAX_ATTEMPTS = 100;
 
@@ -120,7 +119,7 @@ final class ControllerAdmission {
 
     private List<Voter> findVoters(StopRequest stop) throws IdentityRefused {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport,
-                number -> BootstrapSearch.address(servers, number), CONNECT_TIMEOUT_MS);
+                number -> BootstrapSearch.address(servers, number), RpcControllerCalls.CONNECT_TIMEOUT_MS);
         CompletableFuture<List<Voter>> findVoters = BootstrapSearch
                 .ofController(shard, new AdaptiveTimeouts(calls, clock), servers,
                         transport.handshake()::hello, identity.nodeId(),
@@ -160,7 +159,7 @@ final class ControllerAdmission {
 
     private void queryVoters(CompletableFuture<Verdict> result) {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport, this::address,
-                CONNECT_TIMEOUT_MS);
+                RpcControllerCalls.CONNECT_TIMEOUT_MS);
         Set<Integer> ids = voters.stream().map(Voter::nodeId).collect(Collectors.toSet());
         AdmissionRound rounds = new AdmissionRound(shard, new AdaptiveTimeouts(calls, clock),
                 transport.handshake(), identity, ids,

@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * since the others refuse a voter whose directory they do not know. Confined to the controller's shard.
  */
 final class RotatingControllerCalls implements ActiveControllerCalls, Handshake {
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int DESCRIBE_TIMEOUT_MS = 2_000;
     private static final int CHANGE_TIMEOUT_MS = OwnMembership.ADD_TIMEOUT_MS + DESCRIBE_TIMEOUT_MS;
 
@@ -54,7 +53,7 @@ final class RotatingControllerCalls implements ActiveControllerCalls, Handshake 
         this.self = self;
         this.addresses = addresses;
         calls = new RpcControllerCalls(shard, transport.with(this), id -> candidates().get(id),
-                CONNECT_TIMEOUT_MS);
+                RpcControllerCalls.CONNECT_TIMEOUT_MS);
     }
 
     /** The voters by node id, at their most likely addresses, and then the bootstrap servers by their numbers. */

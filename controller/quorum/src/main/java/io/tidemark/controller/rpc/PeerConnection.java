@@ -20,6 +20,7 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.tidemark.common.port.DeadPeerDetection;
+import io.tidemark.common.port.KnownAddresses;
 import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.tls.ListenerTls;
@@ -76,19 +77,18 @@ final class PeerConnection {
             return connection;
         }
         if (NetUtil.isValidIpV4Address(endpoint.getIp()) || NetUtil.isValidIpV6Address(endpoint.getIp())) {
-            connection.connect();
+            connection.connect(new InetSocketAddress(endpoint.getIp(), endpoint.getPort()));
             return connection;
         }
         try {
-            transport.lookups().execute(connection::connect);
+            KnownAddresses.OF_NODES.resolve(endpoint.getIp(), endpoint.getPort(), transport.lookups(), transport.eventLoop()).thenAccept(connection::connect);
         } catch (RejectedExecutionException full) {
             connection.connected.tryFailure(full);
         }
         return connection;
     }
 
-    private void connect() {
-        InetSocketAddress address = new InetSocketAddress(endpoint.getIp(), endpoint.getPort());
+    private void connect(InetSocketAddress address) {
         if (address.isUnresolved()) {
             connected.tryFailure(new RemotingException("the name " + endpoint.getIp() + " does not resolve"));
             return;

@@ -27,6 +27,12 @@ public final class RpcControllerCalls implements ControllerCalls {
      */
     static final int MAX_CALLS_IN_FLIGHT = RpcTransport.MAX_CALLS_IN_FLIGHT / 2;
 
+    /**
+     * The usual timeout for the TCP connection. It limits the round-trip time between nodes, so it must not follow the
+     * shorter timeouts of calls, which grow only once there is a connection.
+     */
+    public static final int CONNECT_TIMEOUT_MS = 1_000;
+
     private final Shard shard;
     private final RpcTransport transport;
     private final ControllerLocator addresses;

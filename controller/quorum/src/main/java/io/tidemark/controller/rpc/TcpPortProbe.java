@@ -5,6 +5,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
+import io.tidemark.common.port.KnownAddresses;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.PortProbe;
 import java.net.ConnectException;
@@ -72,21 +73,18 @@ public final class TcpPortProbe implements PortProbe {
         Attempt attempt = new Attempt(callback);
         attempt.startTimer();
         try {
-            transport.lookups().execute(() -> lookUp(host, port, attempt));
+            Future<?> _ = KnownAddresses.OF_NODES.resolve(host, port, transport.lookups(), transport.eventLoop()).thenAccept(address -> connect(address, attempt));
         } catch (RejectedExecutionException full) {
             attempt.complete(ProbeResult.UNKNOWN);
         }
     }
 
-    private void lookUp(String host, int port, Attempt attempt) {
-        try {
-            connect(new InetSocketAddress(InetAddress.getByName(host), port), attempt);
-        } catch (UnknownHostException e) {
-            attempt.complete(resultOf(e));
-        }
-    }
-
     private void connect(InetSocketAddress address, Attempt attempt) {
+        // The name server may have failed, which says nothing about the process.
+        if (address.isUnresolved()) {
+            attempt.complete(ProbeResult.UNKNOWN);
+            return;
+        }
         new Bootstrap().group(transport.eventLoop())
                 .channel(transport.clientChannel())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, TIMEOUT_MS)
@@ -105,7 +103,6 @@ public final class TcpPortProbe implements PortProbe {
             case ConnectTimeoutException _ -> ProbeResult.UNKNOWN;
             case ConnectException _ -> ProbeResult.REFUSED;
             case NoRouteToHostException _ -> ProbeResult.REFUSED;
-            case UnknownHostException _ -> ProbeResult.REFUSED;
             default -> ProbeResult.UNKNOWN;
         };
     }

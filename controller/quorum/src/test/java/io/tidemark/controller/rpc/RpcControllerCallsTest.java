@@ -28,9 +28,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +48,7 @@ class RpcControllerCallsTest {
     private final ShardGroup shards = ShardGroup.start(2, faults);
     private final EventLoopShard callerShard = shards.shard(0);
     private final BoundedPool workers = new BoundedPool("worker", 2, 1000, faults);
+    private volatile Executor lookups = workers;
     private final RpcCounters counters = new RpcCounters();
     private final Controller controller = new Controller(shards.shard(1));
     private final List<Outcome<Message>> outcomes = new CopyOnWriteArrayList<>();
@@ -89,7 +92,7 @@ class RpcControllerCallsTest {
     }
 
     private RpcTransport transport(int shard) {
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, RpcCallServer.TYPES, null,
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, task -> lookups.execute(task), RpcCallServer.TYPES, null,
                 PeerLogins.NONE, new Handshake() {
                     @Override
                     public HelloRequest hello() {
@@ -172,6 +175,19 @@ class RpcControllerCallsTest {
         call(forward("and on"), PATIENCE_MS);
         Await.until("the next is answered", () -> outcomes.size() == 2);
         assertThat(controller.open).hasSize(1);
+    }
+
+    @Test
+    void aControllerIsReachedAgainWhileTheNameServerIsSilent() throws Exception {
+        listen();
+        address = InetSocketAddress.createUnresolved("localhost", Objects.requireNonNull(port).boundPort());
+        call(forward("before"), PATIENCE_MS);
+        Await.until("it is answered", () -> outcomes.size() == 1);
+        lookups = _ -> {};
+        callerShard.execute(() -> calls.disconnect(CONTROLLER));
+        call(forward("after"), PATIENCE_MS);
+        Await.until("the next has ended", () -> outcomes.size() == 2);
+        assertThat(outcomes).hasOnlyElementsOfType(Outcome.Answered.class);
     }
 
     @Test

@@ -69,8 +69,8 @@ class TcpPortProbeTest {
 
     /** The name is no address either, so nobody is asked for it. */
     @Test
-    void anUnresolvedNameRefuses() throws Exception {
-        assertThat(probe("[no such host", 9092, workers)).isEqualTo(ProbeResult.REFUSED);
+    void anUnresolvedNameIsNotARefusal() throws Exception {
+        assertThat(probe("[no such host", 9092, workers)).isEqualTo(ProbeResult.UNKNOWN);
     }
 
     @Test
@@ -79,8 +79,7 @@ class TcpPortProbeTest {
                 .isEqualTo(ProbeResult.REFUSED);
         assertThat(TcpPortProbe.resultOf(new NoRouteToHostException("No route to host")))
                 .isEqualTo(ProbeResult.REFUSED);
-        assertThat(TcpPortProbe.resultOf(new UnknownHostException("no such host")))
-                .isEqualTo(ProbeResult.REFUSED);
+        assertThat(TcpPortProbe.resultOf(new UnknownHostException("no such host"))).isEqualTo(ProbeResult.UNKNOWN);
         assertThat(TcpPortProbe.resultOf(new ConnectTimeoutException("timed out")))
                 .isEqualTo(ProbeResult.UNKNOWN);
         assertThat(TcpPortProbe.resultOf(new IOException("too many open files")))
@@ -89,13 +88,13 @@ class TcpPortProbeTest {
 
     @Test
     void aSilentNameServiceTimesOut() throws Exception {
-        assertThat(probe(LOOPBACK, 9092, _ -> {})).isEqualTo(ProbeResult.UNKNOWN);
+        assertThat(probe("unknown.invalid", 9092, _ -> {})).isEqualTo(ProbeResult.UNKNOWN);
     }
 
     @Test
     void aProbeThatCannotRunIsNotARefusal() throws Exception {
-        assertThat(probe(LOOPBACK, 9092, _ -> {
-            throw new RejectedExecutionException("full");
+        assertThat(probe("unknown.invalid", 9092, _ -> {
+ throw new RejectedExecutionException("full");
         })).isEqualTo(ProbeResult.UNKNOWN);
     }
 }

@@ -22,6 +22,7 @@ import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.DeadPeerDetection;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.KnownAddresses;
 import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.wire.MalformedFrame;
@@ -37,6 +38,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -125,8 +127,7 @@ public final class BrokerLink implements RequestLink {
             return link;
         }
         try {
-            resolver.execute(() -> {
-                InetSocketAddress address = new InetSocketAddress(host, port);
+            link.resolve(host, port, resolver).thenAccept(address -> {
                 try {
                     shard.execute(() -> link.connect(host, address, timeoutMs));
                 } catch (RejectedExecutionException stopped) {
@@ -147,6 +148,11 @@ public final class BrokerLink implements RequestLink {
         identityCheck = new ApiVersionsRequestData().setClusterId(clusterId).setNodeId(brokerId)
                 .setClientSoftwareName(CLIENT_ID).setClientSoftwareVersion("1");
         return this;
+    }
+
+    private CompletableFuture<InetSocketAddress> resolve(String host, int port, Executor resolver) {
+        return security.profile().isOwnCluster() ? KnownAddresses.OF_NODES.resolve(host, port, resolver, shard.eventLoop())
+                : CompletableFuture.supplyAsync(() -> new InetSocketAddress(host, port), resolver);
     }
 
     private void connect(String host, InetSocketAddress address, int timeoutMs) {

@@ -52,7 +52,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
      * @param config the configuration of the controller's node
      * @param port probes the ports of brokers that may be gone
      * @param former the last contact with the previous active controller
-     * @param starvationMs how long the threads of this machine may have to wait for a processor
+     * @param starvationMs how long this node may delay heartbeats, for lack of a processor or of its network
      */
     public BrokerLifecycle(Shard shard, Clock clock, NodeConfig config, QuorumController controller,
             PortProbe port, FormerController former, IntSupplier starvationMs) {

@@ -8,7 +8,7 @@ public interface PortProbe {
     /** The result of a probe. */
     enum ProbeResult {
         /**
-         * Nothing listens there: the connection was refused, the host is unreachable, or it has no address. The
+         * Nothing listens there: the connection was refused, or the host is unreachable. The
          * process, its container or its machine is gone.
          */
         REFUSED,

@@ -52,6 +52,7 @@ final class RaftMembers implements QuorumMembers, AppendObserver {
     private final LongSupplier lastIndex;
     private final Map<Integer, MemberProgress> progress = new ConcurrentHashMap<>();
     private final SilentVoters silent;
+    private final MajorityContact majority;
 
     /**
      * Creates the members of one node.
@@ -67,7 +68,12 @@ final class RaftMembers implements QuorumMembers, AppendObserver {
         this.clock = clock;
         this.lastIndex = lastIndex;
         silent = new SilentVoters(clock, addresses);
+        majority = new MajorityContact(clock);
         node.addReplicatorStateListener(silent);
+    }
+
+    MajorityContact majority() {
+        return majority;
     }
 
     // ---- the configuration
@@ -182,6 +188,7 @@ final class RaftMembers implements QuorumMembers, AppendObserver {
             long sentMs, long lastIndexThen) {
         if (progress.size() >= MAX_FOLLOWERS && !progress.containsKey(follower))
             return;
+        majority.onResponse(follower);
         long nowMs = clock.wallMs();
         long matched = request.getPrevLogIndex() + request.getEntriesCount();
         progress.compute(follower, (_, previous) -> {
@@ -200,5 +207,6 @@ final class RaftMembers implements QuorumMembers, AppendObserver {
      */
     void onLeading() {
         progress.clear();
+        majority.onLeading();
     }
 }

@@ -20,6 +20,7 @@ import io.tidemark.controller.rpc.RaftNodeOptions;
 import io.tidemark.controller.rpc.TcpPortProbe;
 import io.tidemark.controller.storage.RaftStorage;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -206,9 +207,13 @@ public final class RaftNode implements AutoCloseable {
         return order.isFormerLeader(nodeId) ? timers.lastContactNanos() : OptionalLong.empty();
     }
 
-    /** How long a thread of this machine may be kept from its work by others; 0 on a calm one. Safe on any thread. */
-    public int starvationMs() {
-        return timers.slowness().starvationMs();
+    /**
+     * Returns how long this node itself may delay the brokers' heartbeats: its threads wait for a processor, or it has
+     * missed the responses of a majority to two of JRaft's heartbeats. Usually 0. Safe on any thread.
+     */
+    public int heartbeatDelayMs(Collection<Integer> voters) {
+        return Math.max(timers.slowness().starvationMs(), members.majority().heartbeatDelayMs(settings.self().nodeId(), voters,
+                (long) ElectionTimers.JRAFT_TIMEOUTS * settings.elections().timeoutMs()));
     }
 
     /** The voters and their progress. */

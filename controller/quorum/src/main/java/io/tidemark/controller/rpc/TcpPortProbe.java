@@ -9,10 +9,8 @@ import io.tidemark.common.port.KnownAddresses;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.PortProbe;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
-import java.net.UnknownHostException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -80,7 +78,7 @@ public final class TcpPortProbe implements PortProbe {
     }
 
     private void connect(InetSocketAddress address, Attempt attempt) {
-        // The name server may have failed, which says nothing about the process.
+        // The name server may have failed while the process runs.
         if (address.isUnresolved()) {
             attempt.complete(ProbeResult.UNKNOWN);
             return;

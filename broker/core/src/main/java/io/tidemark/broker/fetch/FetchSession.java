@@ -23,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -79,7 +80,8 @@ public final class FetchSession {
 
     /** Partitions that do not exist in the metadata, with the fetch to use once they do. */
     private final Map<FetchKey, PartitionFetch> unresolved = new LinkedHashMap<>();
-    private final Map<FetchKey, PartitionFetch> wanted = new HashMap<>();
+    /** In the order in which the client has sent its positions, so those that last got records are at the end. */
+    private final SequencedMap<FetchKey, PartitionFetch> wanted = new LinkedHashMap<>();
     private final Map<ShardReplicas, ShardPart> parts = new LinkedHashMap<>();
     private final MemoryAccount memory;
     private long bytes = SESSION_BYTES;
@@ -97,7 +99,7 @@ public final class FetchSession {
 
     /** Adds a partition, or updates the client's position in it. */
     public void put(FetchKey key, PartitionFetch fetch) {
-        if (wanted.put(key, fetch) == null)
+        if (wanted.putLast(key, fetch) == null)
             bytes += bytesOf(key);
         switch (topics.resolve(key)) {
             case Resolved.Known(TopicIdPartition partition) -> put(key, partition, fetch);
@@ -271,7 +273,44 @@ public final class FetchSession {
 
         private void finish() {
             current = null;
+            if (parts.size() > 1 && answers.stream().mapToLong(each -> each.partition().bytes())
+                    .sum() > fetchParams.maxBytes())
+                withholdExcess();
             done.accept(answers);
+        }
+
+        /**
+         * Each shard returns its first batch however large it is, but only one batch of a response may exceed the limit
+         * (KIP-74): clients refuse larger responses. A consumer's next fetch reads the others again. A follower gets all,
+         * since its session continues after them.
+         */
+        private void withholdExcess() {
+            Map<FetchKey, Integer> indexes = new HashMap<>();
+            for (int i = 0; i < answers.size(); i++) {
+                if (answers.get(i).partition().bytes() > 0)
+                    indexes.put(answers.get(i).key(), i);
+            }
+            long keptBytes = 0;
+            for (Map.Entry<FetchKey, PartitionFetch> each : wanted.entrySet()) {
+                Integer index = indexes.get(each.getKey());
+                if (index == null || !(each.getValue().reader() instanceof FetchReader.Consumer))
+                    continue;
+                int size = answers.get(index).partition().bytes();
+                if (keptBytes == 0 || keptBytes + size <= fetchParams.maxBytes())
+                    keptBytes += size;
+                else
+                    answers.set(index, withhold(answers.get(index)));
+            }
+        }
+
+        private SessionResult withhold(SessionResult result) {
+            ResolvedPartition from = Objects.requireNonNull(resolved.get(result.key()));
+            int size = result.partition().bytes();
+            onShardOf(from.part(), () -> {
+                if (from.part().on.find(from.id()) instanceof ShardReplicas.PartitionLookup.Hosted hosted)
+                    hosted.partition().traffic().withheldFromConsumer(size);
+            });
+            return new SessionResult(result.key(), result.partition().withoutRecords(), true, result.offset());
         }
     }
 

@@ -8,6 +8,7 @@ public final class TopicTraffic {
     private long recordsIn;
     private long bytesIn;
     private long bytesOut;
+    private long withheldBytes;
     private long replicationBytesIn;
     private long replicationBytesOut;
     private long produceRequests;
@@ -31,7 +32,14 @@ public final class TopicTraffic {
 
     /** Counts records that were sent to a consumer. */
     public void sentToConsumer(long bytes) {
-        bytesOut += bytes;
+        long counted = Math.min(withheldBytes, bytes);
+        withheldBytes -= counted;
+        bytesOut += bytes - counted;
+    }
+
+    /** Notes that counted records were not sent after all. A counter must not fall, so the next ones are not counted. */
+    public void withheldFromConsumer(long bytes) {
+        withheldBytes += bytes;
     }
 
     /** Counts records that were sent to a follower. */

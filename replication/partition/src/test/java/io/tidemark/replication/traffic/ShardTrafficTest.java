@@ -14,6 +14,17 @@ class ShardTrafficTest {
     private final ShardTraffic traffic = new ShardTraffic();
 
     @Test
+    void recordsThatWereWithheldCountOnce() {
+        TopicTraffic orders = traffic.of(new TopicIdPartition(OLD, 0, "orders"));
+        orders.sentToConsumer(100);
+        orders.withheldFromConsumer(100);
+        orders.sentToConsumer(60);
+        assertThat(orders.get(TrafficKind.BYTES_OUT)).isEqualTo(100);
+        orders.sentToConsumer(60);
+        assertThat(orders.get(TrafficKind.BYTES_OUT)).isEqualTo(120);
+    }
+
+    @Test
     void countsOfATopicOutliveItsPartitions() {
         traffic.of(new TopicIdPartition(OLD, 0, "orders")).appended(7, 1);
         traffic.of(new TopicIdPartition(OLD, 3, "orders")).appended(1, 1);

@@ -8,6 +8,7 @@ import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.RawClient;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -100,6 +102,41 @@ class SeveralShardsTest {
                 }
             }
             assertThat(broker.host.migrations().count()).isGreaterThan(1);
+        }
+    }
+
+    /** Each shard finds a first batch that exceeds its part of the response. */
+    @ParameterizedTest
+    @CsvSource({"500, 1", "1500, 1", "2500, 2"})
+    void onlyOneBatchExceedsAConsumersLimitAndPartitionsTakeTurns(int maxBytes, int batches)
+            throws Exception {
+        try (TestBroker broker = new TestBroker(root, "num.shards=3"); RawClient reader = broker.connect()) {
+            Uuid id = broker.topic("t", 3);
+            for (int i = 0; i < 9; i++)
+                broker.sendAndReceive(ApiKeys.PRODUCE, ApiKeys.PRODUCE.latestVersion(false),
+                        TestRequests.produce(-1, TestRequests.to("t", id, TestRequests.part(i % 3,
+                                MemoryRecords.withRecords(Compression.NONE,
+                                        new SimpleRecord(new byte[1_000]))))));
+            short version = ApiKeys.FETCH.latestVersion(false);
+            FetchRequestData request = fetch(id).setMaxBytes(maxBytes);
+            long[] offsets = new long[3];
+            List<Integer> served = List.of(2, 1, 0);
+            for (int epoch = 0; epoch < 3; epoch++) {
+                request.setSessionEpoch(epoch).topics().getFirst().setPartitions(served.stream()
+                        .map(each -> new FetchPartition().setPartition(each).setFetchOffset(offsets[each])
+                                .setPartitionMaxBytes(1 << 20))
+                        .toList());
+                reader.send(broker.frame(ApiKeys.FETCH, version, request));
+                FetchResponseData response = broker.receive(reader, ApiKeys.FETCH, version);
+                request.setSessionId(response.sessionId());
+                served = response.responses().getFirst().partitions().stream()
+                        .filter(each -> each.records().sizeInBytes() > 0)
+                        .map(FetchResponseData.PartitionData::partitionIndex)
+                        .sorted(Comparator.reverseOrder()).toList();
+                assertThat(served).hasSize(batches);
+                served.forEach(each -> offsets[each]++);
+            }
+            assertThat(offsets).doesNotContain(0);
         }
     }
 

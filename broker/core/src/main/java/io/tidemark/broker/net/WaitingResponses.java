@@ -26,6 +26,8 @@ final class WaitingResponses {
      */
     static final int PIECE_BYTES = 127 << 10;
 
+    /** The piece of a client while memory is scarce. Encrypted, it fits {@link NetLimits#FREE_UNSENT_BYTES}. */
+    private static final int SMALL_PIECE_BYTES = 7 << 10;
     /** The most bytes of one sendfile, and of one load. */
     private static final int FILE_PIECE_BYTES = 2 << 20;
 
@@ -41,6 +43,7 @@ final class WaitingResponses {
     private final ClientConnection connection;
     private final Channel channel;
     private final Clock clock;
+    private final ClientMemoryLimit unsent;
     private final boolean isEncrypted;
     private final Runnable onReady;
     private final Deque<SendPart> parts = new ArrayDeque<>(0);
@@ -53,6 +56,7 @@ final class WaitingResponses {
 
     /** Whether a piece of the first part is being loaded, or sent by the kernel. */
     private boolean isBusy;
+    private boolean isSmallPieceUnsent;
 
     /** @param onReady called when {@link #isReady} may have become true */
     WaitingResponses(ClientConnection connection, Channel channel, ListenerContext context,
@@ -60,6 +64,7 @@ final class WaitingResponses {
         this.connection = connection;
         this.channel = channel;
         this.clock = context.clock();
+        this.unsent = context.unsent();
         this.isEncrypted = context.security().isEncrypted();
         this.onReady = onReady;
     }
@@ -87,7 +92,7 @@ final class WaitingResponses {
 
     /** Returns whether there is something to write, and the socket has taken what came before. */
     boolean isReady() {
-        return !parts.isEmpty() && !isBusy && channel.isWritable();
+        return !parts.isEmpty() && !isBusy && !isSmallPieceUnsent && channel.isWritable();
     }
 
     /**
@@ -98,8 +103,33 @@ final class WaitingResponses {
     void writePiece() throws IOException {
         if (!isEncrypted)
             sendParts();
+        else if (!isEmpty() && unsent.isHalfUsed() && !connection.isBroker())
+            sendSmallPieces();
         else if (isReady())
-            writeUnlessEmpty(nextPieceToEncrypt());
+            writeUnlessEmpty(nextPieceToEncrypt(PIECE_BYTES));
+    }
+
+    /**
+     * Encrypts hardly more than the socket takes. Many consumers do not read while they process their last records, and
+     * a few hundred full pieces would get them closed.
+     */
+    private void sendSmallPieces() throws IOException {
+        for (int left = PIECE_BYTES; left > 0 && isReady(); left -= SMALL_PIECE_BYTES) {
+            ByteBuf piece = nextPieceToEncrypt(SMALL_PIECE_BYTES);
+            if (!piece.isReadable()) {
+                piece.release();
+                return;
+            }
+            isSmallPieceUnsent = true;
+            channel.writeAndFlush(piece).addListener(written -> {
+                if (written.isSuccess()) {
+                    isSmallPieceUnsent = false;
+                    onReady.run();
+                } else {
+                    channel.close();
+                }
+            });
+        }
     }
 
     private void writeUnlessEmpty(ByteBuf piece) {
@@ -142,10 +172,10 @@ final class WaitingResponses {
     }
 
     /** Gathers the next parts in one buffer. If each had its own, Netty would copy them together for the engine. */
-    private ByteBuf nextPieceToEncrypt() throws IOException {
-        if (parts.getFirst() instanceof SendPart.Bytes bytes && bytes.sizeInBytes() > PIECE_BYTES)
+    private ByteBuf nextPieceToEncrypt(int maxBytes) throws IOException {
+        if (parts.getFirst() instanceof SendPart.Bytes bytes && bytes.sizeInBytes() > maxBytes)
             return takeFirst(bytes);
-        ByteBuf piece = channel.alloc().directBuffer(PIECE_BYTES, PIECE_BYTES);
+        ByteBuf piece = channel.alloc().directBuffer(maxBytes, maxBytes);
         try {
             fill(piece);
             return piece;

@@ -201,6 +201,30 @@ class GatheredResponseTest {
         assertThat(openFiles()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "requested"})
+    void aPausingTlsClientFitsIntoWhatOthersHaveLeftOfTheMemory(String clientAuth) throws Exception {
+        TestAuthority authority = new TestAuthority("authority");
+        try (StandaloneLog log = written(100);
+                TestNetwork network = encrypted(authority, clientAuth);
+                RawClient client = new TlsClient(authority, null).connect(network.port())) {
+            long ofOthers = 600_000;
+            network.unsent.share(() -> "user", () -> {}).set(ofOthers, 0);
+            LogRegion[] regions = Stream.generate(() -> region(log)).limit(10).toArray(LogRegion[]::new);
+            ByteBuffer expected = ByteBuffer.allocate(regions[0].bytes());
+            regions[0].read(expected);
+            client.send(fetch(0));
+            network.request(0).responder().respond(response(regions));
+            Waits.until("the socket is full", () -> network.unsent.total() > ofOthers);
+            assertThat(network.unsent.total() - ofOthers).isLessThan(2 * NetLimits.FREE_UNSENT_BYTES);
+            client.send(fetch(1));
+            assertThat(receive(client).responses().getFirst().partitions()).hasSize(regions.length).allMatch(
+                    each -> ((MemoryRecords) each.records()).buffer().equals(expected.duplicate().flip()));
+            network.request(1).responder().respondNothing();
+        }
+        assertThat(openFiles()).isEmpty();
+    }
+
     /** The same bytes in a single region are left to sendfile, and take no memory. */
     @ParameterizedTest
     @CsvSource({"4, true", "1, false"})

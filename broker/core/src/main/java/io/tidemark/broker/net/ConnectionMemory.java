@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * however full the memory is. Owned by the connection's shard.
  */
 final class ConnectionMemory {
+    private static final String SLOW_SENDERS = "slow senders";
+
     /** A complete frame and its memory. */
     final class ReceivedFrame {
         private final int length;
@@ -61,6 +63,7 @@ final class ConnectionMemory {
 
     /** When the next frame began to arrive; 0 if there is none, or the broker does not read. */
     private long partialSinceNanos;
+    private long slowUntilMs = Long.MIN_VALUE;
     private boolean isWriter;
     private boolean isStallCheckScheduled;
 
@@ -81,11 +84,17 @@ final class ConnectionMemory {
             boolean isWrite = receiver.nextApiKey() == ApiKeys.PRODUCE.id;
             isWriter |= isWrite;
             if (needsReservation(isWrite))
-                next = memory.reserve(connection.shard().host(), connection.shard(), connection.user(),
+                next = memory.reserve(connection.shard().host(), connection.shard(), user(),
                         receiver.nextLength(), isWrite,
                         connection::regulate);
         }
         return mayRead();
+    }
+
+    /** Connections on slow links keep their reservations for seconds, so together they get only the share of one user. */
+    private String user() {
+        boolean isSlow = slowUntilMs != Long.MIN_VALUE && clock.monotonicMs() < slowUntilMs;
+        return isSlow && !connection.isBroker() ? SLOW_SENDERS : connection.user();
     }
 
     /** Other requests than writes free their frames once they are decoded, and those of brokers must never wait. */
@@ -156,6 +165,8 @@ final class ConnectionMemory {
         isStallCheckScheduled = false;
         if (next == null || !next.isGranted())
             return;
+        if (next.equals(watched))
+            slowUntilMs = clock.monotonicMs() + NetLimits.SLOW_SENDER_MS;
         next.setStalled(next.equals(watched)
                 && receiver.partialBytes() - bytesBefore < NetLimits.MIN_PROGRESS_BYTES);
         if (next.isInTheWay())

@@ -52,6 +52,9 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
     static final long PARTIAL_GRACE_MS = 1_000;
     static final int MIN_PROGRESS_BYTES = 4 << 10;
 
+    /** For how long a connection counts as slow after one of its frames took longer than {@link #PARTIAL_GRACE_MS}. */
+    static final long SLOW_SENDER_MS = 60_000;
+
     /** The part of the heap for decoded requests, and for responses that wait behind them. */
     static final int DECODED_ONE_IN = 4;
 

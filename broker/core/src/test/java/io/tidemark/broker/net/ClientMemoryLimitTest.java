@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -115,6 +116,32 @@ class ClientMemoryLimitTest {
             good.send(produce(3, 90_000));
             network.request(0).responder().respondNothing();
             assertThat(network.requests.getFirst().request().correlationId()).isEqualTo(3);
+        }
+    }
+
+    /** One frame of 90 kB uses up a user's share of the 100 kB for small writes. */
+    @Test
+    void connectionThatHasSentSlowlyLeavesItsUsersMemoryToOthers() throws Exception {
+        NetLimits limits = new NetLimits(100_000, 800_000, 0, 60_000, 30_000);
+        try (TestNetwork network = new TestNetwork(limits, MANY, 1, SystemClock.INSTANCE);
+                RawClient slow = network.client();
+                RawClient fast = network.client()) {
+            byte[] frame = produce(1, 90_000);
+            slow.send(Arrays.copyOf(frame, 50_000));
+            Waits.until("it has memory", () -> network.memory.used() > 0);
+            CompletableFuture<Boolean> checked = new CompletableFuture<>();
+            network.shard(0).execute(
+                    () -> network.shard(0).schedule(NetLimits.PARTIAL_GRACE_MS, () -> checked.complete(true)));
+            checked.get();
+            slow.send(Arrays.copyOfRange(frame, 50_000, frame.length));
+            network.request(0).responder().respondNothing();
+            Waits.until("all memory is back", () -> network.memory.used() == 0);
+
+            slow.send(Arrays.copyOf(frame, 50_000));
+            Waits.until("it has memory again", () -> network.memory.used() > 0);
+            fast.send(produce(2, 90_000));
+            network.request(1).responder().respondNothing();
+            assertThat(network.counters.count(CloseReason.SLOW_FRAME)).isZero();
         }
     }
 

@@ -66,6 +66,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private final ListenerContext context;
     private final FrameReceiver receiver;
     private final ConnectionMemory memory;
+    private final SocketDrain drain;
     private final UnsentResponses unsent;
     private final ResponseOrder responses;
     private final RequestDispatch requests;
@@ -90,6 +91,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         shard = new ConnectionShard(channel, host);
         affinity = new ShardAffinity(host, moves, context.clock());
         memory = new ConnectionMemory(this, receiver, context);
+        drain = new SocketDrain(shard, memory::isWriter);
         unsent = new UnsentResponses(this, channel, context);
         mute = new ConnectionMute(shard, context.clock(), this::onUnmuted);
         timeouts = new ConnectionTimeouts(this, context, receiver, memory);
@@ -112,7 +114,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** Notes that a shard has a part in the current request; the connection moves to the one that has most. On the shard. */
     public void uses(Shard ofPartitions) {
         EventLoopShard target = affinity.vote(ofPartitions, isBroker);
-        if (target != null)
+        if (target != null && !isDisconnected())
             shard.tryMoveTo(target, new HostChange());
     }
 
@@ -225,6 +227,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     // ---- reading
 
     @Override
+    public void handlerAdded(ChannelHandlerContext unused) {
+        drain.install(channel);
+    }
+
+    @Override
     public void channelActive(ChannelHandlerContext unused) {
         setPrincipal(principal);
         activity.onOpened(context.counters().clientsOf(shard.host()));
@@ -259,7 +266,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
                     shard.schedule(0, this::endYield);
                 }
             }
-            if (isDisconnected() && holds == 0 && !receiver.hasFrame())
+            if (isSocketClosed() && holds == 0 && !receiver.hasFrame())
                 end();
             memory.awaitRest();
         } catch (MalformedFrame e) {
@@ -305,9 +312,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     void regulate() {
         if (isClosed() || flow == Flow.PROCESSING || shard.isMoving())
             return;
-        if (isDisconnected() || (flow == Flow.PAUSED && canTakeMore()))
+        if (isSocketClosed() || (flow == Flow.PAUSED && canTakeMore()))
             processFrames();
-        if (isDisconnected())
+        if (isSocketClosed())
             return;
         if (flow != Flow.YIELDING)
             flow = canTakeMore() && memory.mayRead() ? Flow.READING : Flow.PAUSED;
@@ -329,7 +336,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     void onRequestComplete() {
-        if (flow != Flow.READING || isDisconnected())
+        if (flow != Flow.READING || isSocketClosed())
             regulate();
     }
 
@@ -383,6 +390,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Whether no response can reach the client any more. Safe on any thread. */
     public boolean isDisconnected() {
+        return isSocketClosed() || drain.hasPeerClosed();
+    }
+
+    private boolean isSocketClosed() {
         return phase != Phase.OPEN;
     }
 

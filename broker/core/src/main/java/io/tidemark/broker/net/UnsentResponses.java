@@ -68,8 +68,9 @@ final class UnsentResponses {
      * @throws IOException if its records cannot be read; the response is released
      */
     void add(OutgoingFrame frame) throws IOException {
-        // The connection learns of a closed channel only in a later task.
-        if (!channel.isOpen()) {
+        // The connection learns of a closed channel only in a later task. A failed write would close a socket that
+        // still has requests.
+        if (!channel.isOpen() || connection.isDisconnected()) {
             frame.release();
             return;
         }

@@ -1,0 +1,124 @@
+package io.tidemark.broker.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.util.UncheckedBooleanSupplier;
+import io.tidemark.common.port.Shard;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Leaves the requests of a writer that has disconnected in its socket while the connection is paused. Netty's epoll
+ * transport would read them all at once, which is megabytes for each connection, outside of every limit on memory. Its
+ * loop ends only at an empty read, so this class gives it a buffer without room. Netty then stops polling the socket
+ * for good, and this class reads the rest, all of which has arrived. Owned by the connection's shard.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
+final class SocketDrain extends ChannelOutboundHandlerAdapter {
+
+    private static final int TCP_ESTABLISHED = 1;
+    private static final int READ_BYTES = 64 << 10;
+    private static final int READS_PER_TURN = 16;
+
+    private final Shard shard;
+    private final BooleanSupplier isWriter;
+    private volatile boolean hasPeerClosed;
+    private boolean isReadScheduled;
+
+    SocketDrain(Shard shard, BooleanSupplier isWriter) {
+        this.shard = shard;
+        this.isWriter = isWriter;
+    }
+
+    /** Must be called before the channel's first read, and after its allocator is set. */
+    void install(Channel channel) {
+        if (!(channel instanceof EpollSocketChannel socket))
+            return;
+        RecvByteBufAllocator buffers = socket.config().getRecvByteBufAllocator();
+        socket.config().setRecvByteBufAllocator(
+                () -> new PausingHandle(socket, (RecvByteBufAllocator.ExtendedHandle) buffers.newHandle()));
+        socket.pipeline().addFirst(this);
+    }
+
+    /** Returns whether the client has disconnected during a pause. The channel may still be open. Safe on any thread. */
+    boolean hasPeerClosed() {
+        return hasPeerClosed;
+    }
+
+    @Override
+    public void read(ChannelHandlerContext context) {
+        if (!hasPeerClosed) {
+            context.read();
+        } else if (!isReadScheduled && context.channel().config().isAutoRead()) {
+            isReadScheduled = true;
+            shard.schedule(0, () -> readSome((EpollSocketChannel) context.channel()));
+        }
+    }
+
+    private void readSome(EpollSocketChannel socket) {
+        isReadScheduled = false;
+        for (int i = 0; i < READS_PER_TURN && socket.isOpen() && socket.config().isAutoRead(); i++) {
+            ByteBuf bytes = socket.alloc().directBuffer(READ_BYTES);
+            int count = readInto(bytes.internalNioBuffer(0, READ_BYTES), socket);
+            if (count > 0) {
+                socket.pipeline().fireChannelRead(bytes.writerIndex(count));
+            } else {
+                bytes.release();
+                socket.close();
+            }
+        }
+        if (socket.isOpen())
+            socket.pipeline().fireChannelReadComplete();
+    }
+
+    private static int readInto(ByteBuffer room, EpollSocketChannel socket) {
+        try {
+            return socket.fd().read(room, room.position(), room.limit());
+        } catch (IOException reset) {
+            return -1;
+        }
+    }
+
+    private final class PausingHandle extends RecvByteBufAllocator.DelegatingHandle
+            implements
+                RecvByteBufAllocator.ExtendedHandle {
+
+        private final EpollSocketChannel socket;
+        private final RecvByteBufAllocator.ExtendedHandle buffers;
+
+        PausingHandle(EpollSocketChannel socket, RecvByteBufAllocator.ExtendedHandle buffers) {
+            super(buffers);
+            this.socket = socket;
+            this.buffers = buffers;
+        }
+
+        @Override
+        public ByteBuf allocate(ByteBufAllocator allocator) {
+            if (!socket.config().isAutoRead() && !hasPeerClosed && isWriter.getAsBoolean() && socket.isOpen()
+                    && socket.tcpInfo().state() != TCP_ESTABLISHED) {
+                hasPeerClosed = true;
+                // Cancels a read that the handler of TLS may have requested during the pause.
+                socket.config().setAutoRead(true).setAutoRead(false);
+            }
+            return hasPeerClosed ? Unpooled.EMPTY_BUFFER : super.allocate(allocator);
+        }
+
+        /** Netty reports a read of no bytes as the end of the stream. */
+        @Override
+        public void lastBytesRead(int bytes) {
+            super.lastBytesRead(hasPeerClosed ? 0 : bytes);
+        }
+
+        @Override
+        public boolean continueReading(UncheckedBooleanSupplier mayHaveMore) {
+            return buffers.continueReading(mayHaveMore);
+        }
+    }
+}

@@ -187,6 +187,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         return isBroker;
     }
 
+    /**
+     * Notes that the client's retries would be stored again. From now on, no request is read while a write is overdue,
+     * so that few of them can fail after their append. On the shard.
+     */
+    public void markAsNonIdempotent() {
+        responses.pauseBehindOverdueWrites();
+    }
+
     /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
     @Override
     public boolean isDelegated() {

@@ -80,6 +80,8 @@ final class ResponseOrder {
     private final UnsentResponses unsent;
     private final ConnectionTimeouts timeouts;
     private final Deque<PendingRequest> pending = new ArrayDeque<>();
+    /** Null unless the connection {@linkplain #pauseBehindOverdueWrites pauses behind overdue writes}. */
+    private @Nullable WriteLatency writeLatency;
     private boolean isEnded;
 
     ResponseOrder(ClientConnection connection, ListenerContext context,
@@ -119,7 +121,20 @@ final class ResponseOrder {
     }
 
     boolean hasRoom() {
-        return pending.size() < NetLimits.MAX_UNANSWERED && heap.mayGrow();
+        return pending.size() < NetLimits.MAX_UNANSWERED && heap.mayGrow() && !isWriteOverdue();
+    }
+
+    /** From now on, there is no room while the oldest request is a write that takes much longer than usual. */
+    void pauseBehindOverdueWrites() {
+        if (writeLatency == null)
+            writeLatency = new WriteLatency();
+    }
+
+    private boolean isWriteOverdue() {
+        return writeLatency != null && !pending.isEmpty()
+                && pending.getFirst().request instanceof UnansweredRequest.OfKafka oldest
+                && oldest.apiKey() == ApiKeys.PRODUCE
+                && writeLatency.isOverdue(context.clock().monotonicNanos() - oldest.sinceNanos());
     }
 
     int size() {
@@ -155,6 +170,9 @@ final class ResponseOrder {
 
     private void write(UnansweredRequest request, @Nullable ApiMessage response) {
         long nowNanos = timeouts.markActive();
+        if (writeLatency != null && request instanceof UnansweredRequest.OfKafka answered
+                && answered.apiKey() == ApiKeys.PRODUCE)
+            writeLatency.add(nowNanos - answered.sinceNanos());
         request.addTo(context.counters().requestsOf(connection.shard().host()), nowNanos, response);
         if (request instanceof UnansweredRequest.OfKafka kafka && !kafka.isOfFollower())
             connection.activity().onServed(response, kafka.unacknowledgedTopics(), nowNanos);

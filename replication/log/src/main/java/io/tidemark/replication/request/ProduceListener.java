@@ -9,6 +9,14 @@ public interface ProduceListener {
         return false;
     }
 
+    /**
+     * Whether a retry would store the batch again. Once appended, it then keeps waiting while the ISR is too small,
+     * since it is committed when the followers return.
+     */
+    default boolean isDuplicatedByRetry() {
+        return false;
+    }
+
     /** Called when the partition no longer uses the batch's buffer, before {@link #answered}. */
     default void recordsDone() {}
 

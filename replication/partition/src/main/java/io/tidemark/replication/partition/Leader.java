@@ -175,7 +175,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     private void checkPending() {
         if (isr.isUnderMinIsr())
-            produces.failAll(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
+            produces.failIf(PendingProduce::isSafeToRetry, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
         flushed();
         recheckGate();
     }

@@ -190,7 +190,7 @@ final class LeaderAppends {
         produce.request().listener().recordsDone();
         if (produce.request().acks() != ProduceRequest.ALL)
             produce.succeed();
-        else if (isr.isUnderMinIsr())
+        else if (isr.isUnderMinIsr() && produce.isSafeToRetry())
             produce.fail(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
         else if (produce.requiredOffset() <= local.log().highWatermark())
             produce.succeed();

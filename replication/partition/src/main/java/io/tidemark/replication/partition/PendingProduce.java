@@ -19,6 +19,10 @@ record PendingProduce(ProduceRequest request, ProduceResult success, int leaderE
         return sinceMs + Math.max(0, request.timeoutMs());
     }
 
+    boolean isSafeToRetry() {
+        return !request.listener().isDuplicatedByRetry();
+    }
+
     void succeed() {
         request.listener().answered(success);
     }

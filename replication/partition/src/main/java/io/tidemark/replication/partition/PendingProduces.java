@@ -4,8 +4,8 @@ import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -60,20 +60,15 @@ final class PendingProduces {
 
     /** Fails the requests whose timeout has expired. */
     void expire(long nowMs) {
-        List<PendingProduce> late = new ArrayList<>(0);
-        collectLate(appended.iterator(), nowMs, late);
-        collectLate(repeated.iterator(), nowMs, late);
-        for (PendingProduce each : late) each.fail(ProduceResult.failed(Errors.REQUEST_TIMED_OUT));
+        failIf(each -> each.deadlineMs() <= nowMs, Errors.REQUEST_TIMED_OUT);
     }
 
-    private static void collectLate(Iterator<PendingProduce> waiting, long nowMs, List<PendingProduce> late) {
-        while (waiting.hasNext()) {
-            PendingProduce next = waiting.next();
-            if (next.deadlineMs() > nowMs)
-                continue;
-            waiting.remove();
-            late.add(next);
-        }
+    void failIf(Predicate<PendingProduce> condition, Errors error) {
+        List<PendingProduce> failed = new ArrayList<>(0);
+        Predicate<PendingProduce> collect = each -> condition.test(each) && failed.add(each);
+        appended.removeIf(collect);
+        repeated.removeIf(collect);
+        for (PendingProduce each : failed) each.fail(ProduceResult.failed(error));
     }
 
     /** Returns the earliest deadline, or {@link #NEVER} if there are no requests. */

@@ -71,6 +71,31 @@ class LeaderAppendsTest {
     }
 
     @Test
+    void batchWithoutIdempotenceSucceedsWhenTheIsrHasGrownAgain() {
+        ProduceResults results = produceWithoutIdempotenceAndShrinkIsr();
+        it.followerFetches(2, 1, 1);
+        assertThat(results.isWaiting()).isTrue();
+
+        it.accept();
+        assertThat(results.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void batchWithoutIdempotenceTimesOutIfTheIsrStaysTooSmall() {
+        ProduceResults results = produceWithoutIdempotenceAndShrinkIsr();
+        it.passMs(1_000);
+        assertThat(results.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
+    }
+
+    private ProduceResults produceWithoutIdempotenceAndShrinkIsr() {
+        it.lead(1, 1, 2);
+        ProduceResults results = it.produce(ALL);
+        results.isDuplicatedByRetry = true;
+        it.lead(1, 1);
+        return results;
+    }
+
+    @Test
     void highWatermarkDoesNotAdvanceWhileTheIsrIsTooSmall() {
         it.lead(1, 1);
         it.produce(1);

@@ -410,6 +410,12 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     public static final class ProduceResults implements ProduceListener {
         public final List<ProduceResult> results = new ArrayList<>();
         int recordsDone;
+        boolean isDuplicatedByRetry;
+
+        @Override
+        public boolean isDuplicatedByRetry() {
+            return isDuplicatedByRetry;
+        }
 
         @Override
         public void recordsDone() {

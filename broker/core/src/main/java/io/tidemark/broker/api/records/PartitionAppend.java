@@ -150,6 +150,11 @@ final class PartitionAppend implements ProduceListener {
     }
 
     @Override
+    public boolean isDuplicatedByRetry() {
+        return inDoubt != null;
+    }
+
+    @Override
     public void recordsDone() {
         request.recordsDone();
     }

@@ -93,12 +93,19 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         }
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
         for (PartitionAppend append : state.openAppends()) {
+            if (risksDuplicate(append, request.body()))
+                request.connection().markAsNonIdempotent();
             ReplicaMigration migration = replicas.migrations().of(append.openTarget());
             if (migration == null || !migration.defer(on -> append(on, List.of(append), request)))
                 byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()),
                         _ -> new ArrayList<>()).add(append);
         }
         byShard.forEach((on, writes) -> dispatch(on, writes, request));
+    }
+
+    /** Returns whether the batch waits for replication after its append, and a retry of it would not be recognized. */
+    private static boolean risksDuplicate(PartitionAppend append, ProduceRequestData body) {
+        return body.acks() == ProduceRequest.ALL && BatchFrame.producerId(append.openBatch()) < 0;
     }
 
     /** Returns a future that completes when no write waits for the answer of a new leader. Safe on any thread. */
@@ -175,7 +182,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         append.countIn(partition.traffic());
-        if (body.acks() == ProduceRequest.ALL && BatchFrame.producerId(append.openBatch()) < 0)
+        if (risksDuplicate(append, body))
             append.resolveDoubtsIn(Objects.requireNonNull(inDoubt.get(on)));
         switch (check(on, partition, append)) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,

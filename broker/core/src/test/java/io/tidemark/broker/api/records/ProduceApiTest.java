@@ -318,6 +318,36 @@ class ProduceApiTest {
     }
 
     @Test
+    void writerWithoutIdempotenceIsNotReadWhileAWriteIsOverdue() throws Exception {
+        Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
+        broker.setOnTopic("two", "min.insync.replicas", "2");
+        byte[] stalled = broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(60_000));
+        write(broker, BY_ID_VERSION, "t", id, 0, records(T0));
+        try (RawClient client = broker.connect()) {
+            long startMs = SystemClock.INSTANCE.monotonicMs();
+            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION, produce(-1, to("t", id, part(0, records(T0))))));
+            client.receive();
+            long usualMs = SystemClock.INSTANCE.monotonicMs() - startMs;
+            client.send(stalled);
+            Waits.until("the first is appended", () -> broker.endOf("two", 0) == 1);
+            passMs(2 * usualMs + 30);
+            client.send(stalled);
+            passMs(100);
+            assertThat(broker.endOf("two", 0)).isEqualTo(1);
+
+            broker.reassign(two, List.of(TestBroker.SELF));
+            for (int i = 0; i < 2; i++)
+                assertThat(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION)).baseOffset()).isEqualTo(i);
+        }
+    }
+
+    private static void passMs(long ms) throws InterruptedException {
+        long endMs = SystemClock.INSTANCE.monotonicMs() + ms;
+        Waits.until(ms + " ms have passed", () -> SystemClock.INSTANCE.monotonicMs() >= endMs);
+    }
+
+    @Test
     void missingFollowerLetsAcksAllTimeOut() throws Exception {
         Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
         ProduceRequestData request = produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(100);

@@ -196,7 +196,7 @@ final class LeaderAppends {
         produce.request().listener().recordsDone();
         if (produce.request().acks() != ProduceRequest.ALL)
             delayedAcks.acknowledge(produce);
-        else if (isr.isUnderMinIsr())
+        else if (isr.isUnderMinIsr() && produce.isSafeToRetry())
             produce.fail(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
         else if (produce.requiredOffset() <= local.log().highWatermark())
             produce.succeed();

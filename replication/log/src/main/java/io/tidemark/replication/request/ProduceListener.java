@@ -10,8 +10,8 @@ public interface ProduceListener {
     }
 
     /**
-     * Whether a retry would store the batch again. Once appended, it then keeps waiting while the ISR is too small,
-     * since it is committed when the followers return.
+     * Whether a retry would store the batch again. Once appended, it then keeps waiting while the ISR is too small or
+     * the leader is isolated, since it is committed when the followers return.
      */
     default boolean isDuplicatedByRetry() {
         return false;

@@ -1,6 +1,7 @@
 package io.tidemark.replication.isr;
 
 import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.replication.replica.ReplicationLimits;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -13,9 +14,6 @@ import org.apache.kafka.common.TopicIdPartition;
  * the shard; ends with the leader epoch.
  */
 final class StaleLeaderCheck {
-    /** Kafka's default session. After it, writers with acks=1 continue on what may be the last broker. */
-    private static final int RECENT_MS = 9_000;
-
     private final IsrContext context;
     private final TopicIdPartition partition;
     private final Followers followers;
@@ -62,7 +60,7 @@ final class StaleLeaderCheck {
             if (isr.contains(each.brokerId()) && each.lastSeenMs() > nowMs - context.limits().quickLagMs())
                 return false;
         }
-        return context.cluster().haveControllersAnsweredSince(nowMs - RECENT_MS);
+        return context.cluster().haveControllersAnsweredSince(nowMs - ReplicationLimits.SHORT_OUTAGE_MS);
     }
 
     /** Ends the check, because the replica no longer leads. */

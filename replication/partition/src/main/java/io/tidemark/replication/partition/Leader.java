@@ -8,6 +8,7 @@ import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogTrimming;
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.DeleteListener;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
@@ -456,9 +457,15 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         advanceHighWatermark();
         checkSilentFollowers();
         if ((!produces.isEmpty() || gate.isHolding()) && isr.checkStale())
-            produces.failAll(ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER));
+            sendWritersAway();
         gate.recheck();
         setTimer();
+    }
+
+    /** This replica may remain the leader after all, and would then store the retry of a batch without idempotence again. */
+    private void sendWritersAway() {
+        long beforeMs = context.nowMs() - ReplicationLimits.SHORT_OUTAGE_MS;
+        produces.failIf(each -> each.isSafeToRetry() || each.sinceMs() <= beforeMs, Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     private void setTimer() {

@@ -22,6 +22,12 @@ package io.tidemark.replication.replica;
 public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long firstQuickLagMs,
         long replacedAfterMs, long isrRetryMs, long ioRetryMs,
         int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs, int shards) {
+    /**
+     * How long an isolated leader delays responses that could lose or duplicate records. It is Kafka's default session:
+     * Kafka's writers notice no shorter failure of the network.
+     */
+    public static final int SHORT_OUTAGE_MS = 9_000;
+
     public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 10_000, 1_150, 100, 20,
             10_000,
             10_000, 100, 1, 1);

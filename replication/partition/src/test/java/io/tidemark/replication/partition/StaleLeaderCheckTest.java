@@ -7,6 +7,7 @@ import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import org.apache.kafka.common.protocol.Errors;
@@ -54,6 +55,32 @@ class StaleLeaderCheckTest {
         assertThat(produceResults.isWaiting()).isTrue();
         it.passMs(200);
         assertThat(produceResults.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void batchWithoutIdempotenceOutlastsAShortFailureOfTheNetwork() {
+        ProduceResults results = isolateWithoutIdempotence();
+        it.followerFetches(2, 1, 1);
+        it.followerFetches(3, 1, 1);
+        assertThat(results.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void batchWithoutIdempotenceFailsAfterALongOne() {
+        ProduceResults results = isolateWithoutIdempotence();
+        it.passMs(300);
+        assertThat(results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    private ProduceResults isolateWithoutIdempotence() {
+        it.lead(1, 1, 2, 3);
+        it.isSessionExpired = true;
+        ProduceResults results = produce();
+        results.isDuplicatedByRetry = true;
+        it.passMs(ReplicationLimits.SHORT_OUTAGE_MS - 100);
+        assertThat(it.isLeaderStale).isTrue();
+        assertThat(results.isWaiting()).isTrue();
+        return results;
     }
 
     @Test

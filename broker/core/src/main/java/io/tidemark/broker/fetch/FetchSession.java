@@ -41,6 +41,9 @@ public final class FetchSession {
     private static final int SESSION_BYTES = 1_000;
     private static final int PARTITION_BYTES = 470;
 
+    /** A follower gets this much whatever it has asked for, so that each shard can add a batch of the default size. */
+    private static final int MIN_FOLLOWER_LIMIT_BYTES = 24 << 20;
+
     /**
      * The result for one partition.
      *
@@ -281,8 +284,7 @@ public final class FetchSession {
 
         /**
          * Each shard returns its first batch however large it is, but only one batch of a response may exceed the limit
-         * (KIP-74): clients refuse larger responses. A consumer's next fetch reads the others again. A follower gets all,
-         * since its session continues after them.
+         * (KIP-74): clients and followers refuse much larger responses. The next fetch reads the others again.
          */
         private void withholdExcess() {
             Map<FetchKey, Integer> indexes = new HashMap<>();
@@ -293,23 +295,25 @@ public final class FetchSession {
             long keptBytes = 0;
             for (Map.Entry<FetchKey, PartitionFetch> each : wanted.entrySet()) {
                 Integer index = indexes.get(each.getKey());
-                if (index == null || !(each.getValue().reader() instanceof FetchReader.Consumer))
+                if (index == null)
                     continue;
                 int size = answers.get(index).partition().bytes();
-                if (keptBytes == 0 || keptBytes + size <= fetchParams.maxBytes())
+                if (keptBytes == 0 || keptBytes + size <= limitOf(each.getValue().reader()))
                     keptBytes += size;
                 else
                     answers.set(index, withhold(answers.get(index)));
             }
         }
 
+        private int limitOf(FetchReader reader) {
+            return reader instanceof FetchReader.Consumer ? fetchParams.maxBytes()
+                    : Math.max(fetchParams.maxBytes(), MIN_FOLLOWER_LIMIT_BYTES);
+        }
+
         private SessionResult withhold(SessionResult result) {
             ResolvedPartition from = Objects.requireNonNull(resolved.get(result.key()));
             int size = result.partition().bytes();
-            onShardOf(from.part(), () -> {
-                if (from.part().on.find(from.id()) instanceof ShardReplicas.PartitionLookup.Hosted hosted)
-                    hosted.partition().traffic().withheldFromConsumer(size);
-            });
+            onShardOf(from.part(), () -> from.part().shardFetchSession.withheld(from.id(), result.offset(), size));
             return new SessionResult(result.key(), result.partition().withoutRecords(), true, result.offset());
         }
     }

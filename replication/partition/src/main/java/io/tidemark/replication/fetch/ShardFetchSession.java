@@ -426,6 +426,24 @@ public final class ShardFetchSession {
         offsetUpdateTimer = null;
     }
 
+    /**
+     * Takes back records of the last result that did not fit into the response, so that the next fetch reads them again.
+     *
+     * @param offset as in their {@link PartitionResult}
+     */
+    public void withheld(TopicIdPartition id, long offset, int bytes) {
+        shard.requireOwner(this);
+        SessionPartition from = partitions.get(id);
+        if (from == null)
+            return;
+        from.sendOffset = offset;
+        from.awaitsNewPosition = false;
+        enqueue(from);
+        Partition here = finder.find(id);
+        if (here != null)
+            here.withheld(from.fetch.reader(), bytes);
+    }
+
     /** Closes the session. A waiting fetch is dropped without a response, since the client has disconnected. */
     public void close() {
         shard.requireOwner(this);

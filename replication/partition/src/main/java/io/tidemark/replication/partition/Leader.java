@@ -337,6 +337,11 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return read;
     }
 
+    /** As {@link IsrTracker#passedOver}. */
+    void passedOver(int brokerId) {
+        isr.passedOver(brokerId);
+    }
+
     /** As {@link Partition#sentToFollower}. */
     void sent(int brokerId, long offset, int bytes, int responseBytes, int requestedBytes) {
         isr.sent(brokerId, offset, responseBytes, requestedBytes);

@@ -361,6 +361,13 @@ public final class Partition {
         traffic.sent(reader, bytes);
     }
 
+    /** Called when records that were counted as {@link #sent} did not fit into their response. */
+    public void withheld(FetchReader reader, int bytes) {
+        traffic.withheld(reader, bytes);
+        if (reader instanceof FetchReader.Follower follower && role.get() instanceof Leader leader)
+            leader.passedOver(follower.brokerId());
+    }
+
     /**
      * Called when a follower is sent records, to measure how fast it copies.
      *

@@ -16,6 +16,7 @@ final class ReplicaTraffic {
     /** The bytes that clients have written since {@link #takeAppendedBytes}. */
     private long appendedBytes;
     private long work;
+    private long withheldFromFollowersBytes;
 
     ReplicaTraffic(TopicTraffic topic, ReplicaThrottle throttle) {
         this.topic = topic;
@@ -61,13 +62,23 @@ final class ReplicaTraffic {
         topic.receivedFromLeader(bytes);
     }
 
+    /** Notes that counted records were not sent after all, so that their next read is not counted again. */
+    void withheld(FetchReader reader, int bytes) {
+        if (reader instanceof FetchReader.Consumer)
+            topic.withheldFromConsumer(bytes);
+        else if (reader instanceof FetchReader.Follower)
+            withheldFromFollowersBytes += bytes;
+    }
+
     void sent(FetchReader reader, int bytes) {
         addWork(bytes);
         switch (reader) {
             case FetchReader.Consumer _ -> topic.sentToConsumer(bytes);
             case FetchReader.Follower _ -> {
-                throttle.sent(bytes);
-                topic.sentToFollower(bytes);
+                int counted = (int) Math.min(withheldFromFollowersBytes, bytes);
+                withheldFromFollowersBytes -= counted;
+                throttle.sent(bytes - counted);
+                topic.sentToFollower(bytes - counted);
             }
             case FetchReader.Repair _ -> {
                 // Repairs are rare, and neither consumers nor replication.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.api.TestRequests;
+import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.RawClient;
 import java.nio.ByteBuffer;
@@ -137,6 +138,37 @@ class SeveralShardsTest {
                 served.forEach(each -> offsets[each]++);
             }
             assertThat(offsets).doesNotContain(0);
+        }
+    }
+
+    /** The follower reports no new position, so only the session can tell which batches it still lacks. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void followerGetsTheHugeBatchesOfSeveralShardsOneByOne(boolean isPipelined) throws Exception {
+        try (TestBroker broker = new TestBroker(root, "num.shards=2", "message.max.bytes=20000000");
+                RawClient follower = broker.connect()) {
+            Uuid[] ids = new Uuid[2];
+            for (int i = 0; i < ids.length; i++) {
+                ids[i] = broker.topicOn("t" + i, TestBroker.SELF, TestBroker.OTHER);
+                broker.sendAndReceive(ApiKeys.PRODUCE, ApiKeys.PRODUCE.latestVersion(false),
+                        TestRequests.produce(1, TestRequests.to("t" + i, ids[i], TestRequests.part(0,
+                                MemoryRecords.withRecords(Compression.NONE,
+                                        new SimpleRecord(new byte[13 << 20]))))));
+            }
+            short version = ApiKeys.FETCH.latestVersion(false);
+            FetchRequestData request = fetch(ids).setMaxBytes(1 << 20).setReplicaState(
+                    new FetchRequestData.ReplicaState().setReplicaId(TestBroker.OTHER).setReplicaEpoch(20));
+            if (isPipelined)
+                PipelineFields.setInFlight(request, 2);
+            for (int epoch = 0; epoch <= ids.length; epoch++) {
+                follower.send(broker.frame(ApiKeys.FETCH, version, request.setSessionEpoch(epoch)));
+                FetchResponseData response = broker.receive(follower, ApiKeys.FETCH, version);
+                request.setSessionId(response.sessionId()).topics().clear();
+                assertThat(response.responses().stream()
+                        .filter(each -> each.partitions().getFirst().records().sizeInBytes() > 0)
+                        .map(FetchResponseData.FetchableTopicResponse::topicId).toList())
+                        .isEqualTo(epoch < ids.length ? List.of(ids[epoch]) : List.of());
+            }
         }
     }
 

@@ -6,6 +6,8 @@ import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.memory.FrameMemory;
 import io.tidemark.broker.net.memory.FrameReservation;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.wire.Framer;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * however full the memory is. Owned by the connection's shard.
  */
 final class ConnectionMemory {
-    private static final String SLOW_SENDERS = "slow senders";
-
     /** A complete frame and its memory. */
     final class ReceivedFrame {
         private final int length;
@@ -65,7 +65,10 @@ final class ConnectionMemory {
     private long partialSinceNanos;
     private long slowUntilMs = Long.MIN_VALUE;
     private boolean isWriter;
-    private boolean isStallCheckScheduled;
+    
+    /** Whether the next frame may still be demoted. Until then it is checked for its pace, and later for stalls. */
+    private boolean isPresumedFast;
+    private Shard.@Nullable Timer check;
 
     ConnectionMemory(ClientConnection connection, FrameReceiver receiver, ListenerContext context) {
         this.connection = connection;
@@ -84,17 +87,19 @@ final class ConnectionMemory {
             boolean isWrite = receiver.nextApiKey() == ApiKeys.PRODUCE.id;
             isWriter |= isWrite;
             if (needsReservation(isWrite))
-                next = memory.reserve(connection.shard().host(), connection.shard(), user(),
-                        receiver.nextLength(), isWrite,
-                        connection::regulate);
+                reserve(isWrite);
         }
         return mayRead();
     }
 
-    /** Connections on slow links keep their reservations for seconds, so together they get only the share of one user. */
-    private String user() {
-        boolean isSlow = slowUntilMs != Long.MIN_VALUE && clock.monotonicMs() < slowUntilMs;
-        return isSlow && !connection.isBroker() ? SLOW_SENDERS : connection.user();
+    /** A connection that was slow is not tried again with each frame, since only few frames can be suspended. */
+    private void reserve(boolean isWrite) {
+        boolean isSlow = slowUntilMs != Long.MIN_VALUE && clock.monotonicMs() < slowUntilMs
+                && !connection.isBroker();
+        isPresumedFast = !isSlow && !connection.isBroker();
+        next = memory.reserve(connection.shard().host(), connection.shard(),
+                isSlow ? FrameMemory.SLOW_SENDERS : connection.user(), receiver.nextLength(), isWrite,
+                connection::regulate);
     }
 
     /** Other requests than writes free their frames once they are decoded, and those of brokers must never wait. */
@@ -129,6 +134,10 @@ final class ConnectionMemory {
         ReceivedFrame taken = new ReceivedFrame(frame, next);
         if (next != null) {
             next.setStalled(false);
+            if (!isPresumedFast && check != null) {
+                check.cancel();
+                check = null;
+            }
             // Its next frame will probably wait too, with its beginning in memory that no reservation covers.
             if (next.hasWaited())
                 receiver.shrinkFirstBuffer();
@@ -149,31 +158,44 @@ final class ConnectionMemory {
             partialSinceNanos = clock.monotonicNanos();
         if (next != null && next.isGranted()) {
             receiver.expect(Math.min(next.bytes(), FrameMemory.MAX_ORDINARY_BYTES));
-            scheduleStallCheck(next);
+            scheduleCheck(next);
         }
     }
 
-    private void scheduleStallCheck(FrameReservation watched) {
-        if (isStallCheckScheduled)
+    private void scheduleCheck(FrameReservation watched) {
+        if (check != null)
             return;
-        isStallCheckScheduled = true;
         int receivedBytes = receiver.partialBytes();
-        connection.shard().schedule(NetLimits.PARTIAL_GRACE_MS, () -> checkStall(watched, receivedBytes));
+        check = connection.shard().schedule(isPresumedFast ? NetLimits.PACE_CHECK_MS : NetLimits.PARTIAL_GRACE_MS,
+                () -> checkProgress(watched, receiver.partialBytes() - receivedBytes));
     }
 
-    private void checkStall(FrameReservation watched, int bytesBefore) {
-        isStallCheckScheduled = false;
-        if (next == null || !next.isGranted())
+    private void checkProgress(FrameReservation watched, int arrivedBytes) {
+        check = null;
+        if (watched.equals(next)) {
+            if (isPresumedFast)
+                checkPace(watched, arrivedBytes);
+            else
+                checkStall(watched, arrivedBytes);
+        }
+        if (next != null && next.isGranted())
+            scheduleCheck(next);
+    }
+
+    private void checkPace(FrameReservation frame, int arrivedBytes) {
+        if (arrivedBytes >= Framer.PREFIX_BYTES + frame.bytes() - receiver.partialBytes())
             return;
-        if (next.equals(watched))
-            slowUntilMs = clock.monotonicMs() + NetLimits.SLOW_SENDER_MS;
-        next.setStalled(next.equals(watched)
-                && receiver.partialBytes() - bytesBefore < NetLimits.MIN_PROGRESS_BYTES);
-        if (next.isInTheWay())
+        isPresumedFast = false;
+        frame.demote(receiver.trim());
+        connection.regulate();
+    }
+
+    private void checkStall(FrameReservation frame, int arrivedBytes) {
+        slowUntilMs = clock.monotonicMs() + NetLimits.SLOW_SENDER_MS;
+        frame.setStalled(arrivedBytes < NetLimits.MIN_PROGRESS_BYTES);
+        if (frame.isInTheWay())
             connection.close(CloseReason.SLOW_FRAME,
                     receiver.partialBytes() + " bytes of a request, and request memory is low");
-        else
-            scheduleStallCheck(next);
     }
 
     /** Returns how long the incomplete frame has been arriving; 0 if there is none. */

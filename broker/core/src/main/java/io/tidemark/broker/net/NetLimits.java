@@ -52,6 +52,9 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
     static final long PARTIAL_GRACE_MS = 1_000;
     static final int MIN_PROGRESS_BYTES = 4 << 10;
 
+    /** A frame is slow if less of it has arrived in this time than is still missing. */
+    static final long PACE_CHECK_MS = 100;
+
     /** For how long a connection counts as slow after one of its frames took longer than {@link #PARTIAL_GRACE_MS}. */
     static final long SLOW_SENDER_MS = 60_000;
 

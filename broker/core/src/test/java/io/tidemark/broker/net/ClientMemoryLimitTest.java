@@ -119,6 +119,37 @@ class ClientMemoryLimitTest {
         }
     }
 
+    /** Small writes have 400 kB, and four of the slow frames use up their user's share. */
+    @Test
+    void firstFramesOfSlowConnectionsMakeWayAndStillArrive() throws Exception {
+        NetLimits limits = new NetLimits(100_000, 3_200_000, 0, 60_000, 30_000);
+        List<RawClient> slow = new ArrayList<>();
+        try (TestNetwork network = new TestNetwork(limits, MANY, 1, SystemClock.INSTANCE);
+                RawClient fast = network.client()) {
+            byte[] frame = produce(1, 90_000);
+            for (int i = 0; i < 5; i++)
+                slow.add(network.client());
+            // Loads the classes now, since the slow frames count as stalled after a second.
+            fast.send(frame);
+            network.request(0).responder().respondNothing();
+            for (RawClient each : slow)
+                each.send(Arrays.copyOf(frame, 10_000));
+            Waits.until("one keeps only what it has sent",
+                    () -> network.memory.used() == 4L * (frame.length - Integer.BYTES) + 10_000);
+            fast.send(frame);
+            network.request(1).responder().respondNothing();
+
+            for (RawClient each : slow)
+                each.send(Arrays.copyOfRange(frame, 10_000, frame.length));
+            for (int i = 0; i < slow.size(); i++)
+                network.request(2 + i).responder().respondNothing();
+            Waits.until("all memory is back", () -> network.memory.used() == 0);
+        } finally {
+            for (RawClient each : slow)
+                each.close();
+        }
+    }
+
     /** One frame of 90 kB uses up a user's share of the 100 kB for small writes. */
     @Test
     void connectionThatHasSentSlowlyLeavesItsUsersMemoryToOthers() throws Exception {
@@ -131,7 +162,8 @@ class ClientMemoryLimitTest {
             Waits.until("it has memory", () -> network.memory.used() > 0);
             CompletableFuture<Boolean> checked = new CompletableFuture<>();
             network.shard(0).execute(
-                    () -> network.shard(0).schedule(NetLimits.PARTIAL_GRACE_MS, () -> checked.complete(true)));
+                    () -> network.shard(0).schedule(3 * NetLimits.PACE_CHECK_MS,
+                            () -> network.shard(0).schedule(NetLimits.PARTIAL_GRACE_MS, () -> checked.complete(true))));
             checked.get();
             slow.send(Arrays.copyOfRange(frame, 50_000, frame.length));
             network.request(0).responder().respondNothing();

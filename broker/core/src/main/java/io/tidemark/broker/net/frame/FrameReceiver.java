@@ -168,6 +168,20 @@ public final class FrameReceiver {
         expectedBytes = Framer.PREFIX_BYTES + bytes;
     }
 
+    /** Frees what {@link #expect} has allocated ahead of the bytes, and returns the size of the remaining buffer. */
+    public int trim() {
+        expectedBytes = 0;
+        ByteBuf current = buffer;
+        if (current == null)
+            return 0;
+        int received = current.readableBytes();
+        if (current.capacity() <= 2L * received || !DirectMemory.hasRoomFor(received))
+            return current.capacity();
+        buffer = allocator.directBuffer(received, received).writeBytes(current);
+        current.release();
+        return received;
+    }
+
     /** Makes the next first buffer as small as that of a new connection. */
     public void shrinkFirstBuffer() {
         firstBytes = FIRST_BUFFER_BYTES;

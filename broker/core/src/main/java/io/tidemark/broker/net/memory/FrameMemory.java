@@ -13,6 +13,9 @@ public final class FrameMemory {
     /** Twice what clients send at most by default. Larger frames might not fit into a shard's part of the memory. */
     public static final int MAX_ORDINARY_BYTES = 2 << 20;
 
+    /** The user of all frames that arrive slowly. They keep their memory for seconds, so they get only one share. */
+    public static final String SLOW_SENDERS = "slow senders";
+
     private record ShardLanes(MemoryLane smallWrites, MemoryLane largeWrites, MemoryLane others) {}
 
     private final Map<Shard, ShardLanes> lanes = new HashMap<>();

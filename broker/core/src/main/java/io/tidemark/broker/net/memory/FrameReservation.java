@@ -6,9 +6,11 @@ import io.tidemark.common.port.Shard;
 public final class FrameReservation {
     private final MemoryLane lane;
     private final Shard shard;
-    private final String user;
     private final int bytes;
     private final Runnable whenGranted;
+    
+    /** Once it is requested, only the lane's shard uses this. */
+    private String user;
     private boolean isGranted;
     private boolean hasWaited;
     private boolean isStalled;
@@ -24,6 +26,10 @@ public final class FrameReservation {
 
     String user() {
         return user;
+    }
+
+    void setUser(String newUser) {
+        user = newUser;
     }
 
     public int bytes() {
@@ -53,6 +59,18 @@ public final class FrameReservation {
             if (!isReleased)
                 whenGranted.run();
         }, () -> {});
+    }
+
+    /**
+     * Moves a granted frame to the share of {@link FrameMemory#SLOW_SENDERS}. It must not be read until it is granted
+     * again, which may happen within this call.
+     *
+     * @param keptBytes the memory that it holds meanwhile
+     */
+    public void demote(int keptBytes) {
+        isGranted = false;
+        hasWaited = true;
+        lane.shard().dispatch(() -> lane.demote(this, keptBytes), () -> {});
     }
 
     /** Sets whether the client has stopped sending the frame. */

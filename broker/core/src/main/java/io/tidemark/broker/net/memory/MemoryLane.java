@@ -1,5 +1,7 @@
 package io.tidemark.broker.net.memory;
 
+import static io.tidemark.broker.net.memory.FrameMemory.SLOW_SENDERS;
+
 import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A part of the {@link FrameMemory}, and the frames that wait for it. Users take turns, and each user's frames keep
  * their order. A frame is granted while any memory is free, so the limit can be exceeded by one frame, and none is too
  * large. Owned by a shard; a connection has at most one frame in the queue.
+ *
+ * <p>Whether a frame is slow shows only after its grant. If slow frames have their share by then, it is suspended: it
+ * keeps what has arrived, and queues again for the rest.
  */
 final class MemoryLane {
     /** A user may have this many times the memory that is still free: three quarters alone, three sevenths as one of two. */
@@ -27,12 +32,22 @@ final class MemoryLane {
 
     private static final int STALLED_ONE_IN = 4;
 
+    /** The most that suspended frames hold. They cannot fill the lane, so one of them can always continue. */
+    private static final int SUSPENDED_ONE_IN = 4;
+
+    /** What other frames get even if slow and suspended ones have exceeded the limit. */
+    private static final int FAST_ONE_IN = 4;
+
     private final Shard shard;
     private final long limitBytes;
     private final Map<String, Long> bytesByUser = new HashMap<>();
 
     /** In the order of the users' next turns. */
     private final SequencedMap<String, SequencedSet<FrameReservation>> waiting = new LinkedHashMap<>();
+
+    /** The waiting frames that hold memory, with its size. It counts towards no user's share. */
+    private final Map<FrameReservation, Integer> suspended = new HashMap<>();
+    private long suspendedBytes;
 
     /** Only the shard writes it. */
     private final AtomicLong usedBytes = new AtomicLong();
@@ -57,7 +72,7 @@ final class MemoryLane {
 
     /** Grants a reservation unless it has to wait. */
     boolean tryGrant(FrameReservation reservation) {
-        if (!waiting.isEmpty() || turnBytes >= TURN_BYTES || !hasRoom(reservation.user()))
+        if (!waiting.isEmpty() || turnBytes >= TURN_BYTES || !hasRoom(reservation))
             return false;
         take(reservation);
         return true;
@@ -69,17 +84,52 @@ final class MemoryLane {
         scheduleTurn();
     }
 
+    /** As {@link FrameReservation#demote}. If too much is suspended already, the frame continues as it is. */
+    void demote(FrameReservation reservation, int keptBytes) {
+        if (!waiting.containsKey(SLOW_SENDERS) && bytesOf(SLOW_SENDERS) < limitBytes - limitBytes / FAST_ONE_IN) {
+            release(reservation);
+            reservation.setUser(SLOW_SENDERS);
+            count(SLOW_SENDERS, reservation.bytes());
+            reservation.onGranted();
+        } else if (suspendedBytes + keptBytes <= limitBytes / SUSPENDED_ONE_IN) {
+            release(reservation);
+            reservation.setUser(SLOW_SENDERS);
+            suspended.put(reservation, keptBytes);
+            countSuspended(keptBytes);
+            enqueue(reservation);
+        } else {
+            reservation.onGranted();
+        }
+    }
+
     /** Frees the memory of a reservation, or removes it from the queue. */
     void release(FrameReservation reservation) {
-        if (dequeue(reservation))
+        boolean holdsMemory = suspendedBytes > 0 && suspended.containsKey(reservation);
+        if (!dequeue(reservation))
+            count(reservation.user(), -reservation.bytes());
+        else if (!holdsMemory)
             return;
-        count(reservation.user(), -reservation.bytes());
         if (!waiting.isEmpty())
             scheduleTurn();
     }
 
-    private boolean hasRoom(String user) {
-        return bytesByUser.getOrDefault(user, 0L) / SHARE_OF_FREE < limitBytes - usedBytes.getPlain();
+    private boolean hasRoom(FrameReservation reservation) {
+        return bytesOf(reservation.user()) / SHARE_OF_FREE < limitBytes - usedBytes.getPlain()
+                || (!reservation.user().equals(SLOW_SENDERS) && reservation.bytes() <= guaranteedRoom());
+    }
+
+    /** Returns what is left of the part that slow frames cannot take. */
+    private long guaranteedRoom() {
+        return limitBytes / FAST_ONE_IN - (usedBytes.getPlain() - bytesOf(SLOW_SENDERS) - suspendedBytes);
+    }
+
+    private long bytesOf(String user) {
+        return bytesByUser.getOrDefault(user, 0L);
+    }
+
+    private void countSuspended(long bytes) {
+        suspendedBytes += bytes;
+        usedBytes.setOpaque(usedBytes.getPlain() + bytes);
     }
 
     private void take(FrameReservation reservation) {
@@ -100,6 +150,9 @@ final class MemoryLane {
         SequencedSet<FrameReservation> ofUser = waiting.get(reservation.user());
         if (ofUser == null || !ofUser.remove(reservation))
             return false;
+        Integer keptBytes = suspended.remove(reservation);
+        if (keptBytes != null)
+            countSuspended(-keptBytes);
         if (ofUser.isEmpty())
             waiting.remove(reservation.user());
         else
@@ -127,11 +180,11 @@ final class MemoryLane {
     }
 
     private @Nullable FrameReservation nextInTurn() {
-        if (turnBytes >= TURN_BYTES || usedBytes.getPlain() >= limitBytes)
+        if (turnBytes >= TURN_BYTES || (usedBytes.getPlain() >= limitBytes && guaranteedRoom() <= 0))
             return null;
-        for (Map.Entry<String, SequencedSet<FrameReservation>> each : waiting.entrySet()) {
-            if (hasRoom(each.getKey()))
-                return each.getValue().getFirst();
+        for (SequencedSet<FrameReservation> each : waiting.values()) {
+            if (hasRoom(each.getFirst()))
+                return each.getFirst();
         }
         return null;
     }

@@ -76,6 +76,42 @@ class FrameMemoryTest {
         assertThat(granted).isEmpty();
     }
 
+    private void demote(List<FrameReservation> frames, int keptBytes) {
+        shard.run(() -> frames.forEach(each -> each.demote(keptBytes)));
+        scheduler.runForMs(1, 10_000);
+    }
+
+    @Test
+    void slowFrameThatExceedsItsLaneLeavesOthersAQuarter() {
+        List<FrameReservation> slow = write("etl", 1, 100 * MIB);
+        List<FrameReservation> others = write("etl", 2, 4 * MIB);
+        assertThat(others).noneMatch(FrameReservation::isGranted);
+        demote(slow, MIB);
+        assertThat(slow).allMatch(FrameReservation::isGranted);
+        assertThat(others).extracting(FrameReservation::isGranted).containsExactly(true, false);
+    }
+
+    @Test
+    void slowFramesBeyondTheirShareAreSuspendedUpToAQuarterOfTheLane() {
+        List<FrameReservation> first = write("etl", 12, MIB);
+        demote(first, MIB / 2);
+        assertThat(first).allMatch(FrameReservation::isGranted);
+        List<FrameReservation> later = new ArrayList<>();
+        for (int i = 0; i < 9; i++) {
+            later.addAll(write("etl", 1, MIB));
+            assertThat(later.getLast().isGranted()).isTrue();
+            demote(List.of(later.getLast()), MIB / 2);
+        }
+        assertThat(later).filteredOn(FrameReservation::isGranted).containsExactly(later.getLast());
+        assertThat(memory.usedBytes()).isEqualTo(17 * MIB);
+
+        release(List.of(later.removeFirst()));
+        release(first);
+        assertThat(later).allMatch(FrameReservation::isGranted);
+        release(later);
+        assertThat(memory.usedBytes()).isZero();
+    }
+
     @Test
     void stalledFramesAreInTheWayOnlyIfTheyAreManyAndOthersWait() {
         List<FrameReservation> frames = write("etl", 13, MIB);

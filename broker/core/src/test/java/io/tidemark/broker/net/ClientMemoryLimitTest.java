@@ -156,6 +156,7 @@ class ClientMemoryLimitTest {
         NetLimits limits = new NetLimits(100_000, 800_000, 0, 60_000, 30_000);
         try (TestNetwork network = new TestNetwork(limits, MANY, 1, SystemClock.INSTANCE);
                 RawClient slow = network.client();
+                RawClient other = network.client();
                 RawClient fast = network.client()) {
             byte[] frame = produce(1, 90_000);
             slow.send(Arrays.copyOf(frame, 50_000));
@@ -169,10 +170,17 @@ class ClientMemoryLimitTest {
             network.request(0).responder().respondNothing();
             Waits.until("all memory is back", () -> network.memory.used() == 0);
 
-            slow.send(Arrays.copyOf(frame, 50_000));
-            Waits.until("it has memory again", () -> network.memory.used() > 0);
-            fast.send(produce(2, 90_000));
+            other.send(Arrays.copyOf(frame, 50_000));
+            Waits.until("another slow frame has the share", () -> network.memory.used() > 0);
+            fast.send(frame);
             network.request(1).responder().respondNothing();
+            slow.send(produce(2, 30_000));
+            assertThat(slow.staysSilentFor(50)).isTrue();
+            fast.send(produce(3, 30_000));
+            assertThat(network.request(2).request().correlationId()).isEqualTo(3);
+            other.send(Arrays.copyOfRange(frame, 50_000, frame.length));
+            for (int i = 2; i <= 4; i++)
+                network.request(i).responder().respondNothing();
             assertThat(network.counters.count(CloseReason.SLOW_FRAME)).isZero();
         }
     }

@@ -25,15 +25,23 @@ public final class DeadPeerDetection {
     static final int KEEPALIVE_IDLE_S = 3;
     static final int KEEPALIVE_INTERVAL_S = 1;
 
+    /** On a slow path, this many round trips take the place of {@link #USER_TIMEOUT_MS}. */
+    private static final int ROUND_TRIPS = 6;
+
     private DeadPeerDetection() {}
 
-    /** Sets the options; must be called before the channel connects. */
-    public static void enable(Channel channel) {
+    /**
+     * Sets the options. It is called once the channel has connected, and again when the round-trip time has changed.
+     *
+     * @param roundTripMs the recent round-trip time to the peer, or 0
+     */
+    public static void enable(Channel channel, int roundTripMs) {
         if (!(channel instanceof EpollSocketChannel))
             return;
+        int timeoutMs = Math.max(USER_TIMEOUT_MS, ROUND_TRIPS * roundTripMs);
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEPALIVE_IDLE_S);
-        channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S);
-        channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, USER_TIMEOUT_MS);
+        channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S * timeoutMs / USER_TIMEOUT_MS);
+        channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, timeoutMs);
     }
 }

@@ -19,9 +19,9 @@ import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
-import io.tidemark.common.port.DeadPeerDetection;
 import io.tidemark.common.port.KnownAddresses;
 import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.CallStatus;
@@ -93,16 +93,16 @@ final class PeerConnection {
             connected.tryFailure(new RemotingException("the name " + endpoint.getIp() + " does not resolve"));
             return;
         }
-        new Bootstrap().group(transport.eventLoop()).channel(transport.clientChannel())
+        Bootstrap bootstrap = new Bootstrap().group(transport.eventLoop()).channel(transport.clientChannel())
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, RpcTransport.WATER_MARK)
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
                         initPipeline(channel);
                     }
-                }).connect(address).addListener((ChannelFuture result) -> {
+                });
+        RoundTripTimes.OF_NODES.connect(bootstrap, address, timeoutMs).addListener((ChannelFuture result) -> {
                     if (!result.isSuccess())
                         connected.tryFailure(result.cause());
                     else if (transport.clientTls() == null)
@@ -111,7 +111,6 @@ final class PeerConnection {
     }
 
     private void initPipeline(Channel channel) {
-        DeadPeerDetection.enable(channel);
         ListenerTls tls = transport.clientTls();
         if (tls != null) {
             SslHandler handler = tls.client().newHandler(channel.alloc(), transport.workers());

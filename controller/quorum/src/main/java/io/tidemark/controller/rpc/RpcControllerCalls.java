@@ -27,10 +27,7 @@ public final class RpcControllerCalls implements ControllerCalls {
      */
     static final int MAX_CALLS_IN_FLIGHT = RpcTransport.MAX_CALLS_IN_FLIGHT / 2;
 
-    /**
-     * The usual timeout for the TCP connection. It limits the round-trip time between nodes, so it must not follow the
-     * shorter timeouts of calls, which grow only once there is a connection.
-     */
+    /** The timeout for the TCP connection, unless longer round trips have been measured. */
     public static final int CONNECT_TIMEOUT_MS = 1_000;
 
     private final Shard shard;

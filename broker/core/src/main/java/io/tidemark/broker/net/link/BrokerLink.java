@@ -20,10 +20,10 @@ import io.tidemark.broker.net.frame.FrameBufferAllocator;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.TlsFailure;
-import io.tidemark.common.port.DeadPeerDetection;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.KnownAddresses;
 import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.common.wire.NodeStatusQuery;
@@ -37,6 +37,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -95,6 +96,7 @@ public final class BrokerLink implements RequestLink {
     private int lastCorrelationId;
     private boolean isConnected;
     private boolean isClosed;
+    private boolean isWriting;
 
     private BrokerLink(EventLoopShard shard, LinkSecurity security, SocketBuffers buffers, String host,
             Listener listener) {
@@ -162,15 +164,13 @@ public final class BrokerLink implements RequestLink {
             fail(address.getHostString() + " does not resolve");
             return;
         }
-        buffers.applyTo(new Bootstrap()).group(shard.eventLoop())
+        Bootstrap bootstrap = buffers.applyTo(new Bootstrap()).group(shard.eventLoop())
                 .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs)
                 .handler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channelToInit) {
-                        if (security.profile().isOwnCluster())
-                            DeadPeerDetection.enable(channelToInit);
                         if (security.isEncrypted())
                             security.encrypt(channelToInit, host, address.getPort());
                         else
@@ -178,7 +178,9 @@ public final class BrokerLink implements RequestLink {
                                     .setRecvByteBufAllocator(new FrameBufferAllocator(receiver));
                         channelToInit.pipeline().addLast(new Responses());
                     }
-                }).connect(address).addListener((ChannelFuture connecting) -> {
+                });
+        ChannelFuture attempt = security.profile().isOwnCluster() ? RoundTripTimes.OF_NODES.connect(bootstrap, address, timeoutMs) : bootstrap.connect(address);
+        attempt.addListener((ChannelFuture connecting) -> {
                     if (!connecting.isSuccess())
                         fail(String.valueOf(connecting.cause().getMessage()));
                 });
@@ -209,7 +211,7 @@ public final class BrokerLink implements RequestLink {
         whenLoggedIn(() -> {
             pending.add(new Pending(request.getInt(CORRELATION_ID_INDEX), response));
             Channel open = Objects.requireNonNull(channel);
-            open.writeAndFlush(Unpooled.wrappedBuffer(request), open.voidPromise());
+            write(open, List.of(new SendPart.Bytes(Unpooled.wrappedBuffer(request))));
         });
     }
 
@@ -233,9 +235,18 @@ public final class BrokerLink implements RequestLink {
                 answer -> response.accept(key == NodeStatusApi.KEY ? NodeStatusQuery.decodeResponse(answer)
                         : DECODER.decode(ApiKeys.forId(key), version, answer).body())));
         OutgoingFrame frame = encoder.encode(version, correlationId, security.profile().clientId(), request);
-        for (SendPart part : frame.parts())
-            open.write(((SendPart.Bytes) part).buffer(), open.voidPromise());
-        open.flush();
+        write(open, frame.parts());
+    }
+
+    private void write(Channel open, List<SendPart> parts) {
+        isWriting = true;
+        try {
+            for (SendPart part : parts)
+                open.write(((SendPart.Bytes) part).buffer(), open.voidPromise());
+            open.flush();
+        } finally {
+            isWriting = false;
+        }
     }
 
     @Override
@@ -245,7 +256,19 @@ public final class BrokerLink implements RequestLink {
         release();
     }
 
+    /**
+     * Netty reports a failed write during the write, and a socket that it cannot create on a thread of its own. Both
+     * reach the listener in a later task of the shard.
+     */
     private void fail(String why) {
+        if (!shard.inShard() || isWriting) {
+            try {
+                shard.execute(() -> fail(why));
+            } catch (RejectedExecutionException stopped) {
+                // The node is stopping, and the link is not needed any more.
+            }
+            return;
+        }
         if (isClosed)
             return;
         isClosed = true;
@@ -294,6 +317,11 @@ public final class BrokerLink implements RequestLink {
         @Override
         public void fail(String why) {
             BrokerLink.this.fail(why);
+        }
+
+        @Override
+        public int roundTripMs() {
+            return channel != null && channel.remoteAddress() instanceof InetSocketAddress peer ? RoundTripTimes.OF_NODES.recentMs(peer.getAddress()) : 0;
         }
     }
 

@@ -25,6 +25,9 @@ final class LinkLogin {
     /** The part of a session after which the node logs in again; kafka-clients does it after 85 to 95 %. */
     private static final double REPEAT_AFTER = 0.85;
 
+    /** The round trips of the longest login. Their time is added to its timeout. */
+    private static final int ROUND_TRIPS = 4;
+
     private static final short HANDSHAKE_VERSION = 1;
 
     /** The first with the lifetime of the session; the source of a mirror may have no later one. */
@@ -40,6 +43,9 @@ final class LinkLogin {
 
         /** The login has failed. */
         void fail(String why);
+
+        /** Returns the recent round-trip time to the other broker, or 0. */
+        int roundTripMs();
     }
 
     /** Computes a token. */
@@ -83,8 +89,9 @@ final class LinkLogin {
     /** Begins to log in. */
     void begin() {
         isRunning = true;
-        timer = shard.schedule(profile.handshakeMs(),
-                () -> link.fail("authentication did not complete within " + profile.handshakeMs() + " ms"));
+        int timeoutMs = profile.handshakeMs() + ROUND_TRIPS * link.roundTripMs();
+        timer = shard.schedule(timeoutMs,
+                () -> link.fail("authentication did not complete within " + timeoutMs + " ms"));
         link.request(HANDSHAKE_VERSION,
                 new SaslHandshakeRequestData().setMechanism(login.mechanism().label()),
                 response -> onHandshake((SaslHandshakeResponseData) response));

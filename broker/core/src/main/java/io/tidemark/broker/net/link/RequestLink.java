@@ -15,7 +15,7 @@ public interface RequestLink {
     boolean canSend();
 
     /**
-     * Sends a request; {@link #canSend} must be true.
+     * Sends a request; {@link #canSend} must be true. If the connection turns out to be broken, it closes in a later task.
      *
      * @param response is called with the response, unless the connection closes first. Records in the response are
      *     valid until the tasks have run that this call submits to the shard

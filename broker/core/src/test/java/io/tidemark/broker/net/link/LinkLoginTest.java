@@ -63,6 +63,7 @@ class LinkLoginTest {
     private final class Link implements LinkLogin.Link {
         private final ConnectionAuthentication broker;
         private boolean isHanging;
+        private int roundTripMs;
 
         Link(ConnectionAuthentication broker) {
             this.broker = broker;
@@ -80,7 +81,7 @@ class LinkLoginTest {
             ApiMessage message = step instanceof AuthenticationStep.Refuse refusal
                     ? refusal.response().orElseThrow()
                     : ((AuthenticationStep.Respond) step).response();
-            shard.execute(() -> response.accept(message));
+            shard.schedule(roundTripMs, () -> response.accept(message));
         }
 
         @Override
@@ -91,6 +92,11 @@ class LinkLoginTest {
         @Override
         public void fail(String why) {
             failures.add(why);
+        }
+
+        @Override
+        public int roundTripMs() {
+            return roundTripMs;
         }
     }
 
@@ -104,6 +110,16 @@ class LinkLoginTest {
     @AfterEach
     void close() {
         credentials.close();
+    }
+
+    @Test
+    void aLoginGetsTheTimeForItsRoundTrips() {
+        Link link = new Link(broker("PLAIN", "user_node=\"secret\";"));
+        link.roundTripMs = 3_000;
+        begin(link);
+        scheduler.runForMs(7_000, MAX_STEPS);
+        assertThat(failures).isEmpty();
+        assertThat(logins).isEqualTo(1);
     }
 
     @Test

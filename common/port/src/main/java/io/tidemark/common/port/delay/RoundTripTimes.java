@@ -1,0 +1,133 @@
+package io.tidemark.common.port.delay;
+
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.DeadPeerDetection;
+import io.tidemark.common.port.SystemClock;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongFunction;
+
+/**
+ * Measures the round-trip times to other nodes, and fits the timeouts of TCP connections to them. Those timeouts are
+ * short, so that a node is back soon after its network is, but a full queue on a narrow link can exceed them. Only
+ * responses extend them: a peer that is dead or cut off is retried as often as on a fast path. Safe on any thread.
+ */
+public final class RoundTripTimes {
+    /** Shared by all connections between nodes, so that a new one starts with what the others have measured. */
+    public static final RoundTripTimes OF_NODES = new RoundTripTimes(SystemClock.INSTANCE, RoundTripTimes::kernelEstimateMs);
+
+    /** The longest timeout for connecting, which is the first one of Kafka. */
+    static final int MAX_CONNECT_TIMEOUT_MS = 10_000;
+
+    static final int HALF_LIFE_MS = 30_000;
+    static final int SAMPLE_INTERVAL_MS = 500;
+
+    /** One more address replaces any other. */
+    static final int MAX_ADDRESSES = 4_096;
+
+    record PeerPath(DelayAllowance delay, AtomicBoolean isProbing) {}
+
+    private final Clock clock;
+    private final ToLongFunction<Channel> estimateMs;
+    private final Map<InetAddress, PeerPath> paths = new ConcurrentHashMap<>();
+
+    RoundTripTimes(Clock clock, ToLongFunction<Channel> estimateMs) {
+        this.clock = clock;
+        this.estimateMs = estimateMs;
+    }
+
+    /**
+     * Connects to a node, with {@link DeadPeerDetection}.
+     *
+     * @param bootstrap has its handler, and is used for this connection only
+     * @param address is resolved
+     * @param timeoutMs the timeout on a fast path
+     */
+    public ChannelFuture connect(Bootstrap bootstrap, InetSocketAddress address, int timeoutMs) {
+        PeerPath path = path(address.getAddress());
+        return bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.max(timeoutMs, path.delay().allowanceMs()))
+                .connect(address).addListener((ChannelFuture attempt) -> {
+                    if (attempt.isSuccess())
+                        attempt.channel().pipeline().addFirst(new Sampling(path.delay()));
+                    else if (attempt.cause() instanceof ConnectTimeoutException)
+                        probe(bootstrap, address, path);
+                });
+    }
+
+    /** Returns the longest recent round-trip time to an address, or 0. */
+    public int recentMs(InetAddress address) {
+        PeerPath path = paths.get(address);
+        return path == null ? 0 : path.delay().recentDelayMs();
+    }
+
+    PeerPath path(InetAddress address) {
+        if (paths.size() >= MAX_ADDRESSES && !paths.containsKey(address))
+            paths.keySet().stream().findAny().ifPresent(paths::remove);
+        return paths.computeIfAbsent(address, _ -> new PeerPath(new DelayAllowance(clock, MAX_CONNECT_TIMEOUT_MS, HALF_LIFE_MS), new AtomicBoolean()));
+    }
+
+    /** Measures a path with a connection that has the longest timeout, and for which no caller waits. */
+    private void probe(Bootstrap bootstrap, InetSocketAddress address, PeerPath path) {
+        if (bootstrap.config().group().isShuttingDown() || !path.isProbing().compareAndSet(false, true))
+            return;
+        bootstrap.clone().option(ChannelOption.CONNECT_TIMEOUT_MILLIS, MAX_CONNECT_TIMEOUT_MS)
+                .handler(new ChannelInboundHandlerAdapter()).connect(address).addListener((ChannelFuture probe) -> {
+                    path.isProbing().set(false);
+                    if (probe.isSuccess()) {
+                        path.delay().observe(estimateMs.applyAsLong(probe.channel()));
+                        ChannelFuture _ = probe.channel().close();
+                    }
+                });
+    }
+
+    /** Unlike the duration of a call, the estimate of Linux includes neither outages nor the pauses of a process. */
+    private static long kernelEstimateMs(Channel channel) {
+        return channel instanceof EpollSocketChannel socket && socket.isOpen() ? TimeUnit.MICROSECONDS.toMillis(socket.tcpInfo().rtt()) : 0;
+    }
+
+    /** Samples a connection when it has received data, so that an idle one needs no timer. On its event loop. */
+    private final class Sampling extends ChannelInboundHandlerAdapter {
+        private final DelayAllowance delay;
+        private long nextSampleMs;
+        private int appliedMs = -1;
+
+        Sampling(DelayAllowance delay) {
+            this.delay = delay;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            sample(context.channel());
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            if (clock.monotonicMs() >= nextSampleMs)
+                sample(context.channel());
+            context.fireChannelReadComplete();
+        }
+
+        private void sample(Channel channel) {
+            nextSampleMs = clock.monotonicMs() + SAMPLE_INTERVAL_MS;
+            delay.observe(estimateMs.applyAsLong(channel));
+            int roundTripMs = delay.recentDelayMs();
+            if (roundTripMs != appliedMs && channel.isOpen()) {
+                appliedMs = roundTripMs;
+                DeadPeerDetection.enable(channel, roundTripMs);
+            }
+        }
+    }
+}

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
 
 /**
@@ -32,13 +33,19 @@ public final class RoundTripTimes {
     /** The longest timeout for connecting, which is the first one of Kafka. */
     static final int MAX_CONNECT_TIMEOUT_MS = 10_000;
 
-    static final int HALF_LIFE_MS = 30_000;
+    /** Connecting may take this many round trips. */
+    private static final int HEADROOM = 2;
+
     static final int SAMPLE_INTERVAL_MS = 500;
 
     /** One more address replaces any other. */
     static final int MAX_ADDRESSES = 4_096;
 
-    record PeerPath(DelayAllowance delay, AtomicBoolean isProbing) {}
+    /**
+     * Keeps the latest sample instead of the longest: the first packet after an outage may have waited for ARP, which
+     * must not delay the detection of the next outage.
+     */
+    record PeerPath(AtomicInteger roundTripMs, AtomicBoolean isProbing) {}
 
     private final Clock clock;
     private final ToLongFunction<Channel> estimateMs;
@@ -58,25 +65,25 @@ public final class RoundTripTimes {
      */
     public ChannelFuture connect(Bootstrap bootstrap, InetSocketAddress address, int timeoutMs) {
         PeerPath path = path(address.getAddress());
-        return bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.max(timeoutMs, path.delay().allowanceMs()))
+        return bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.max(timeoutMs, HEADROOM * path.roundTripMs().get()))
                 .connect(address).addListener((ChannelFuture attempt) -> {
                     if (attempt.isSuccess())
-                        attempt.channel().pipeline().addFirst(new Sampling(path.delay()));
+                        attempt.channel().pipeline().addFirst(new Sampling(path));
                     else if (attempt.cause() instanceof ConnectTimeoutException)
                         probe(bootstrap, address, path);
                 });
     }
 
-    /** Returns the longest recent round-trip time to an address, or 0. */
+    /** Returns the latest round-trip time to an address, or 0. */
     public int recentMs(InetAddress address) {
         PeerPath path = paths.get(address);
-        return path == null ? 0 : path.delay().recentDelayMs();
+        return path == null ? 0 : path.roundTripMs().get();
     }
 
     PeerPath path(InetAddress address) {
         if (paths.size() >= MAX_ADDRESSES && !paths.containsKey(address))
             paths.keySet().stream().findAny().ifPresent(paths::remove);
-        return paths.computeIfAbsent(address, _ -> new PeerPath(new DelayAllowance(clock, MAX_CONNECT_TIMEOUT_MS, HALF_LIFE_MS), new AtomicBoolean()));
+        return paths.computeIfAbsent(address, _ -> new PeerPath(new AtomicInteger(), new AtomicBoolean()));
     }
 
     /** Measures a path with a connection that has the longest timeout, and for which no caller waits. */
@@ -87,25 +94,29 @@ public final class RoundTripTimes {
                 .handler(new ChannelInboundHandlerAdapter()).connect(address).addListener((ChannelFuture probe) -> {
                     path.isProbing().set(false);
                     if (probe.isSuccess()) {
-                        path.delay().observe(estimateMs.applyAsLong(probe.channel()));
+                        path.roundTripMs().set(measureMs(probe.channel()));
                         ChannelFuture _ = probe.channel().close();
                     }
                 });
     }
 
-    /** Unlike the duration of a call, the estimate of Linux includes neither outages nor the pauses of a process. */
+    private int measureMs(Channel channel) {
+        return Math.clamp(estimateMs.applyAsLong(channel), 0, MAX_CONNECT_TIMEOUT_MS / HEADROOM);
+    }
+
+    /** Unlike the duration of a call, the estimate of Linux includes neither retransmissions nor the pauses of a process. */
     private static long kernelEstimateMs(Channel channel) {
         return channel instanceof EpollSocketChannel socket && socket.isOpen() ? TimeUnit.MICROSECONDS.toMillis(socket.tcpInfo().rtt()) : 0;
     }
 
     /** Samples a connection when it has received data, so that an idle one needs no timer. On its event loop. */
     private final class Sampling extends ChannelInboundHandlerAdapter {
-        private final DelayAllowance delay;
+        private final PeerPath path;
         private long nextSampleMs;
         private int appliedMs = -1;
 
-        Sampling(DelayAllowance delay) {
-            this.delay = delay;
+        Sampling(PeerPath path) {
+            this.path = path;
         }
 
         @Override
@@ -121,10 +132,12 @@ public final class RoundTripTimes {
         }
 
         private void sample(Channel channel) {
+            if (!channel.isOpen())
+                return;
             nextSampleMs = clock.monotonicMs() + SAMPLE_INTERVAL_MS;
-            delay.observe(estimateMs.applyAsLong(channel));
-            int roundTripMs = delay.recentDelayMs();
-            if (roundTripMs != appliedMs && channel.isOpen()) {
+            int roundTripMs = measureMs(channel);
+            path.roundTripMs().set(roundTripMs);
+            if (roundTripMs != appliedMs) {
                 appliedMs = roundTripMs;
                 DeadPeerDetection.enable(channel, roundTripMs);
             }

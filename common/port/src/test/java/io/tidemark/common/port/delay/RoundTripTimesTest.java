@@ -69,8 +69,8 @@ class RoundTripTimesTest {
 
     @AfterEach
     void close() throws Exception {
-        peer.close();
         loop.shutdownGracefully(0, 5, TimeUnit.SECONDS).sync();
+        peer.close();
     }
 
     @Test
@@ -102,14 +102,14 @@ class RoundTripTimesTest {
         assertDetection(channel, 12_000, 8);
         receive(channel, 2 * RoundTripTimes.SAMPLE_INTERVAL_MS, 60_000);
         assertDetection(channel, 30_000, 20);
-        receive(channel, 6 * RoundTripTimes.HALF_LIFE_MS, 1);
+        receive(channel, 3 * RoundTripTimes.SAMPLE_INTERVAL_MS, 1);
         assertDetection(channel, 1_500, 1);
     }
 
     @Test
     void theNumberOfAddressesIsBounded() {
         List<InetAddress> addresses = IntStream.rangeClosed(0, RoundTripTimes.MAX_ADDRESSES).mapToObj(i -> InetAddress.ofLiteral("127.1." + i / 256 + "." + i % 256)).toList();
-        addresses.forEach(each -> times.path(each).delay().observe(100));
+        addresses.forEach(each -> times.path(each).roundTripMs().set(100));
         assertThat(addresses).filteredOn(each -> times.recentMs(each) == 0).hasSize(1);
     }
 

@@ -134,7 +134,8 @@ class RoundTripTimesTest {
         ChannelFactory<Channel> sockets = () -> new EpollSocketChannel().pipeline().addLast(new SlowPath()).channel();
         Bootstrap bootstrap = new Bootstrap().group(loop).channelFactory(sockets).handler(new ChannelInboundHandlerAdapter());
         ChannelFuture attempt = times.connect(bootstrap, address, TIMEOUT_MS).await();
-        return loop.submit(() -> attempt).get();
+        loop.submit(() -> {}).get();
+        return attempt;
     }
 
     /** Fails each attempt whose timeout is shorter than a round trip, and holds probes back. */

@@ -23,10 +23,10 @@ public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long 
         long replacedAfterMs, long isrRetryMs, long ioRetryMs,
         int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs, int shards) {
     /**
-     * How long an isolated leader delays responses that could lose or duplicate records. It is Kafka's default session:
-     * Kafka's writers notice no shorter failure of the network.
+     * How long an isolated leader delays responses that could lose or duplicate records. Kafka's writers notice no failure of
+     * the network that is shorter than its session of 9 s; the rest is time to reconnect and to learn of a new leader.
      */
-    public static final int SHORT_OUTAGE_MS = 9_000;
+    public static final int SHORT_OUTAGE_MS = 12_000;
 
     public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 10_000, 1_150, 100, 20,
             10_000,

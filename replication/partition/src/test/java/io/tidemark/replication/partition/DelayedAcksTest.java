@@ -40,9 +40,9 @@ class DelayedAcksTest {
     }
 
     @Test
-    void lastBrokerContinuesAfterNineSeconds() {
+    void lastBrokerContinuesAfterTwelveSeconds() {
         cutOff(1, 2, 3);
-        it.passMs(8_200);
+        it.passMs(11_200);
         ProduceResults write = it.produce(1);
         assertThat(write.isWaiting()).isTrue();
         checkAfterMs(100);

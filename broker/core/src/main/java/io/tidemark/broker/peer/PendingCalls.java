@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class PendingCalls implements BrokerLink.Listener {
     /** The maximum number of calls that wait to be sent; further ones fail at once. */
     static final int MAX_UNSENT = 1_000;
+
+    /** A merged request takes no further calls once it has this size, which is that of about 250 small transactions. */
+    static final int FULL_MERGED_BYTES = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingCalls.class);
 
@@ -93,18 +97,41 @@ final class PendingCalls implements BrokerLink.Listener {
         RequestLink open = link;
         while (open != null && !isEnded && !unsent.isEmpty() && open.canSend()) {
             Call next = unsent.iterator().next();
-            unsent.remove(next);
-            sent.add(next);
-            next.responsesBefore = responseCount;
-            open.send(next.version, next.request, response -> answered(next, response));
+            // A backlog that fits into the next round trip is not worth the copies.
+            MergedRequest merged = unsent.size() > BrokerLink.MAX_PENDING ? MergedRequest.like(next.request) : null;
+            List<Call> calls = merged == null ? List.of(next) : fill(merged, next.version);
+            for (Call each : calls) {
+                unsent.remove(each);
+                sent.add(each);
+                each.responsesBefore = responseCount;
+            }
+            open.send(next.version, merged == null ? next.request : merged.request(),
+                    response -> answered(calls, merged, response));
         }
     }
 
-    private void answered(Call call, ApiMessage response) {
+    /** Adds unsent calls to a request, oldest first, and returns them. */
+    private List<Call> fill(MergedRequest merged, short version) {
+        List<Call> calls = new ArrayList<>();
+        int bytes = 0;
+        for (Call each : unsent) {
+            if (each.version != version || !merged.add(each.request))
+                continue;
+            calls.add(each);
+            bytes += each.request.size(new ObjectSerializationCache(), version);
+            if (bytes >= FULL_MERGED_BYTES)
+                break;
+        }
+        return calls;
+    }
+
+    private void answered(List<Call> calls, @Nullable MergedRequest merged, ApiMessage response) {
         responseCount++;
-        // A call that has timed out was already completed.
-        if (sent.remove(call))
-            call.complete(response);
+        for (Call each : calls) {
+            // A call that has timed out was already completed.
+            if (sent.remove(each))
+                each.complete(merged == null ? response : merged.responseTo(each.request, response));
+        }
         send();
     }
 

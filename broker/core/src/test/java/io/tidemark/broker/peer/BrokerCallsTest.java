@@ -13,9 +13,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnResult;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerResult;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Sends requests to broker 2, at most two at a time; the test plays the network. */
@@ -45,6 +57,7 @@ class BrokerCallsTest {
         private final String to;
         private final BrokerLink.Listener listener;
         private final Queue<Consumer<ApiMessage>> pending = new ArrayDeque<>();
+        private final List<ApiMessage> requests = new ArrayList<>();
         private boolean isConnected;
         private boolean isClosed;
 
@@ -67,6 +80,7 @@ class BrokerCallsTest {
         public void send(short version, ApiMessage request, Consumer<ApiMessage> response) {
             assertThat(canSend()).isTrue();
             pending.add(response);
+            requests.add(request);
         }
 
         @Override
@@ -189,6 +203,59 @@ class BrokerCallsTest {
         assertThat(results).isEmpty();
         send("one more");
         assertThat(results).containsExactly("one more: nothing");
+    }
+
+    @Test
+    void backlogOfMarkersIsMerged() {
+        assertMerged(2,
+                ids -> new WriteTxnMarkersRequestData()
+                        .setMarkers(ids.mapToObj(id -> new WritableTxnMarker().setProducerId(id)).toList()),
+                ids -> new WriteTxnMarkersResponseData()
+                        .setMarkers(ids.mapToObj(id -> new WritableTxnMarkerResult().setProducerId(id)).toList()));
+    }
+
+    @Test
+    void backlogOfAdditionsToTransactionsIsMerged() {
+        assertMerged(5, ids -> additions(ids.mapToObj(id -> "t" + id)), ids -> {
+            AddPartitionsToTxnResponseData response = new AddPartitionsToTxnResponseData().setErrorCode((short) 1);
+            ids.forEach(id -> response.resultsByTransaction()
+                    .add(new AddPartitionsToTxnResult().setTransactionalId("t" + id)));
+            return response;
+        });
+    }
+
+    private static AddPartitionsToTxnRequestData additions(Stream<String> ids) {
+        AddPartitionsToTxnRequestData request = new AddPartitionsToTxnRequestData();
+        ids.forEach(id -> request.transactions().add(new AddPartitionsToTxnTransaction().setTransactionalId(id)));
+        return request;
+    }
+
+    /** Sends two calls for each of 50 transactions, which must not share a request. */
+    private void assertMerged(int version, Function<IntStream, ApiMessage> request,
+            Function<IntStream, ApiMessage> response) {
+        List<@Nullable ApiMessage> responses = new ArrayList<>();
+        for (int i = 0; i < 100; i++)
+            calls.send(PEER, (short) version, request.apply(IntStream.of(i / 2)), TIMEOUT_MS, responses::add);
+        passMs(0);
+        connect();
+        ApiMessage all = request.apply(IntStream.range(0, 50));
+        assertThat(links.getLast().requests).containsExactly(all, all);
+
+        shard.run(() -> links.getLast().pending.remove().accept(response.apply(IntStream.range(0, 50).map(id -> 49 - id))));
+        assertThat(responses).isEqualTo(IntStream.range(0, 50).mapToObj(id -> response.apply(IntStream.of(id))).toList());
+        shard.run(calls::close);
+        assertThat(responses.subList(50, responses.size())).hasSize(50).containsOnlyNulls();
+    }
+
+    @Test
+    void sizeOfAMergedRequestIsLimited() {
+        String quarter = "t".repeat(PendingCalls.FULL_MERGED_BYTES / 4);
+        for (int i = 0; i < 50; i++)
+            calls.send(PEER, (short) 5, additions(Stream.of(quarter + i)), TIMEOUT_MS, _ -> {});
+        passMs(0);
+        connect();
+        assertThat(links.getLast().requests)
+                .extracting(each -> ((AddPartitionsToTxnRequestData) each).transactions().size()).containsExactly(4, 4);
     }
 
     @Test

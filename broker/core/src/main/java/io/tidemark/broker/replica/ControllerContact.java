@@ -1,11 +1,14 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.common.port.Clock;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks when the controllers last received a request of this broker for certain: the time at which it sent the last
- * request that they have answered. Safe on any thread.
+ * request that they have answered. During a long silence it also tracks the followers that still fetch, which tell an
+ * outage of the controllers from this broker's isolation. Safe on any thread.
  */
 public final class ControllerContact {
     /**
@@ -17,6 +20,10 @@ public final class ControllerContact {
     private final Clock clock;
     private final long expiresAfterNanos;
     private final long halfSessionNanos;
+
+    /** For each registered broker that has fetched during a long silence, when its next fetch is overdue. */
+    private final Map<Integer, Long> fetchOverdueNanos = new ConcurrentHashMap<>();
+
     private volatile long lastAnsweredNanos;
     private volatile boolean hasResponse;
 
@@ -35,6 +42,25 @@ public final class ControllerContact {
     public void onResponse(long sentNanos) {
         lastAnsweredNanos = sentNanos;
         hasResponse = true;
+        fetchOverdueNanos.clear();
+    }
+
+    /** Records the fetch of a follower, which sends the next one once this has waited for {@code maxWaitMs}. */
+    void onFollowerFetch(int brokerId, int maxWaitMs) {
+        if (isLongSilent())
+            fetchOverdueNanos.merge(brokerId,
+                    clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs) + expiresAfterNanos, Math::max);
+    }
+
+    /** Returns whether a broker has kept fetching from this one during a {@linkplain #isLongSilent long silence}. */
+    boolean isStillFollowedBy(int brokerId) {
+        Long overdueNanos = fetchOverdueNanos.get(brokerId);
+        return overdueNanos != null && clock.monotonicNanos() < overdueNanos;
+    }
+
+    /** Returns whether the session expired so long ago that the followers would have learned of a fencing. */
+    boolean isLongSilent() {
+        return hasResponse && clock.monotonicNanos() - lastAnsweredNanos > 2 * expiresAfterNanos;
     }
 
     /**

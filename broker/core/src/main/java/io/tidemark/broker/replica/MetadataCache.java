@@ -10,6 +10,7 @@ import io.tidemark.replication.request.ConsumerLocation;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,26 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     @Override
     public boolean mayLackElections() {
         return contact != null && contact.isSessionHalfOver();
+    }
+
+    /** Records that a follower's fetch has arrived, which may wait for {@code maxWaitMs}. */
+    public void onFollowerFetch(int brokerId, int maxWaitMs) {
+        if (contact != null && image.brokers().broker(brokerId) != null)
+            contact.onFollowerFetch(brokerId, maxWaitMs);
+    }
+
+    /**
+     * Returns whether this broker's session has expired, and another one may lead the partition by now. A successor
+     * would not fetch from a fenced broker, so if all candidates still do, it is the controllers that are down.
+     */
+    public boolean mayHaveSuccessor(PartitionImage partition) {
+        if (contact == null || !contact.isSessionExpired())
+            return false;
+        return !contact.isLongSilent()
+                || !IntStream.concat(partition.isr().stream(), partition.eligibleLeaderReplicas().stream())
+                        .filter(each -> each != node.nodeId()).allMatch(contact::isStillFollowedBy)
+                // Without any follower, nothing shows that this broker is not isolated.
+                || (partition.isr().size() < 2 && partition.replicas().size() > 1);
     }
 
     /** Records for how long a shard has been stuck, and so has not applied this metadata; 0 if none is. */

@@ -16,6 +16,7 @@ import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.AsyncSemaphore;
 import io.tidemark.common.port.Shard;
@@ -25,7 +26,6 @@ import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -68,7 +68,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     /** How many of those fetches read at a time, for which each exceeds the budget. */
     static final int MAX_READS_OVER_BUDGET = 8;
 
-    private final Supplier<ClusterImage> images;
+    private final MetadataCache images;
     private final FetchSessionFactory factory;
     private final FetchConnections connections;
     private final FetchRule rule;
@@ -80,7 +80,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
      * @param maxBytes {@code fetch.max.bytes}
      * @param looksAtRacks whether consumers are directed to followers in their racks ({@code replica.selector.class})
      */
-    public FetchApi(Supplier<ClusterImage> images, FetchSessionFactory factory, FetchConnections connections,
+    public FetchApi(MetadataCache images, FetchSessionFactory factory, FetchConnections connections,
             int maxBytes, boolean looksAtRacks) {
         this.images = images;
         this.factory = factory;
@@ -119,9 +119,12 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
 
     @Override
     public void handle(ApiRequest<FetchRequestData> request, Responder<FetchResponseData> responder) {
+        FetchRequestData body = request.body();
+        if (isInterBroker(request))
+            images.onFollowerFetch(Math.max(body.replicaId(), body.replicaState().replicaId()), body.maxWaitMs());
         ConnectionFetches fetches = connections.of(request.connection());
         FetchTask task = new FetchTask(fetches, request, responder);
-        if (PipelineFields.inFlight(request.body()) > 0)
+        if (PipelineFields.inFlight(body) > 0)
             fetches.addPipelined(task);
         else
             fetches.add(task);

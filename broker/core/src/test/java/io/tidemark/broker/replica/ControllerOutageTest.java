@@ -1,0 +1,80 @@
+package io.tidemark.broker.replica;
+
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.PartitionCreated;
+import io.tidemark.sim.SimulatedScheduler;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Broker 1 leads a partition, and gets no further response from the controllers. */
+class ControllerOutageTest {
+    private static final int SESSION_MS = 1_500;
+    private static final int EXPIRED_MS = SESSION_MS + ControllerContact.TAKE_OVER_MS + 1;
+    private static final int FETCH_WAIT_MS = 3_000;
+    private static final Uuid TOPIC = new Uuid(1, 1);
+
+    private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS);
+    private final MetadataCache images = new MetadataCache(NodeConfigs.of("process.roles=broker", "node.id=1",
+            "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
+            "controller.listener.names=CONTROLLER"), contact);
+
+    private void lead(PartitionCreated.Builder partition) {
+        images.set(ClusterImage.EMPTY.replay(List.of(Events.registered(1, 10), Events.unfenced(1, 10),
+                Events.registered(2, 20), Events.unfenced(2, 20), Events.registered(3, 30), Events.unfenced(3, 30),
+                Events.topic(TOPIC, "t"), Events.created(partition)), 8).after());
+        contact.onResponse(scheduler.clock().monotonicNanos());
+    }
+
+    private boolean mayHaveSuccessorAfter(int ms, int... fetching) {
+        scheduler.runForMs(ms, 100);
+        for (int each : fetching)
+            images.onFollowerFetch(each, FETCH_WAIT_MS);
+        return images.mayHaveSuccessor(Objects.requireNonNull(images.get().topics().partition(TOPIC, 0)));
+    }
+
+    @Test
+    void thereIsNoSuccessorWhileTheWholeIsrKeepsFetching() {
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        assertThat(mayHaveSuccessorAfter(0)).isFalse();
+        assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS, 2)).isTrue();
+        assertThat(mayHaveSuccessorAfter(0, 3)).isFalse();
+        assertThat(mayHaveSuccessorAfter(FETCH_WAIT_MS, 2)).isFalse();
+        assertThat(mayHaveSuccessorAfter(EXPIRED_MS, 2)).isTrue();
+    }
+
+    @Test
+    void fetchesAroundTheTimeOfAFencingProveNothing() {
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        assertThat(mayHaveSuccessorAfter(EXPIRED_MS, 2, 3)).isTrue();
+        assertThat(mayHaveSuccessorAfter(EXPIRED_MS)).isTrue();
+    }
+
+    @Test
+    void fetchesDuringAnEarlierOutageProveNothing() {
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS, 2, 3)).isFalse();
+        contact.onResponse(scheduler.clock().monotonicNanos());
+        assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isTrue();
+    }
+
+    @Test
+    void onlyTheSoleReplicaNeedsNoFollower() {
+        lead(Events.partition(TOPIC, 0, 1, 2).clearIsr().addIsr(1));
+        assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isTrue();
+        lead(Events.partition(TOPIC, 0, 1));
+        assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isFalse();
+    }
+
+    @Test
+    void unregisteredBrokersAreNotTracked() {
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS, 4)).isTrue();
+        assertThat(contact.isStillFollowedBy(4)).isFalse();
+    }
+}

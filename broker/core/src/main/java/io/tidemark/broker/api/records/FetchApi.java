@@ -17,7 +17,6 @@ import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
-import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.AsyncSemaphore;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;

@@ -152,7 +152,8 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
     private void submit(String key, Operation<M, S, R> work, Consumer<Errors> refused) {
         TopicImage topic = images.get().topics().topic(kind.topic());
         int number = topic == null ? -1 : partitionOf(key, topic.partitions().size());
-        if (topic == null || images.mayHaveSuccessor(topic.partitions().get(number)) || images.isLeaderStale(topic, number)) {
+        if (topic == null || images.mayHaveSuccessor(topic.partitions().get(number))
+                || images.isLeaderStale(topic, number)) {
             refused.accept(Errors.NOT_COORDINATOR);
             return;
         }

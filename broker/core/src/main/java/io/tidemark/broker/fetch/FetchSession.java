@@ -313,8 +313,10 @@ public final class FetchSession {
         private SessionResult withhold(SessionResult result) {
             ResolvedPartition from = Objects.requireNonNull(resolved.get(result.key()));
             int size = result.partition().bytes();
-            onShardOf(from.part(), () -> from.part().shardFetchSession.withheld(from.id(), result.offset(), size));
-            return new SessionResult(result.key(), result.partition().withoutRecords(), true, result.offset());
+            onShardOf(from.part(),
+                    () -> from.part().shardFetchSession.withheld(from.id(), result.offset(), size));
+            return new SessionResult(result.key(), result.partition().withoutRecords(), true,
+                    result.offset());
         }
     }
 

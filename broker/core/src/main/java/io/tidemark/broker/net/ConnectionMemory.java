@@ -65,7 +65,7 @@ final class ConnectionMemory {
     private long partialSinceNanos;
     private long slowUntilMs = Long.MIN_VALUE;
     private boolean isWriter;
-    
+
     /** Whether the next frame may still be demoted. Until then it is checked for its pace, and later for stalls. */
     private boolean isPresumedFast;
     private Shard.@Nullable Timer check;
@@ -166,7 +166,8 @@ final class ConnectionMemory {
         if (check != null)
             return;
         int receivedBytes = receiver.partialBytes();
-        check = connection.shard().schedule(isPresumedFast ? NetLimits.PACE_CHECK_MS : NetLimits.PARTIAL_GRACE_MS,
+        check = connection.shard().schedule(
+                isPresumedFast ? NetLimits.PACE_CHECK_MS : NetLimits.PARTIAL_GRACE_MS,
                 () -> checkProgress(watched, receiver.partialBytes() - receivedBytes));
     }
 

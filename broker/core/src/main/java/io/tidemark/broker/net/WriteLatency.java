@@ -1,6 +1,5 @@
 package io.tidemark.broker.net;
 
-
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,7 +16,8 @@ final class WriteLatency {
     private long averageNanos = UNKNOWN;
 
     void add(long nanos) {
-        averageNanos = averageNanos == UNKNOWN ? nanos : averageNanos + (nanos - averageNanos) / SMOOTHING_DIVISOR;
+        averageNanos = averageNanos == UNKNOWN ? nanos
+                : averageNanos + (nanos - averageNanos) / SMOOTHING_DIVISOR;
     }
 
     /** No write is overdue before the first one has been answered. */

@@ -69,9 +69,11 @@ sealed interface MergedRequest {
 
         @Override
         public ApiMessage responseTo(ApiMessage part, ApiMessage response) {
-            String id = ((AddPartitionsToTxnRequestData) part).transactions().iterator().next().transactionalId();
+            String id = ((AddPartitionsToTxnRequestData) part).transactions().iterator().next()
+                    .transactionalId();
             AddPartitionsToTxnResponseData all = (AddPartitionsToTxnResponseData) response;
-            AddPartitionsToTxnResponseData own = new AddPartitionsToTxnResponseData().setErrorCode(all.errorCode());
+            AddPartitionsToTxnResponseData own = new AddPartitionsToTxnResponseData()
+                    .setErrorCode(all.errorCode());
             AddPartitionsToTxnResult result = all.resultsByTransaction().find(id);
             if (result != null)
                 own.resultsByTransaction().add(result.duplicate());

@@ -98,7 +98,8 @@ final class PendingCalls implements BrokerLink.Listener {
         while (open != null && !isEnded && !unsent.isEmpty() && open.canSend()) {
             Call next = unsent.iterator().next();
             // A backlog that fits into the next round trip is not worth the copies.
-            MergedRequest merged = unsent.size() > BrokerLink.MAX_PENDING ? MergedRequest.like(next.request) : null;
+            MergedRequest merged = unsent.size() > BrokerLink.MAX_PENDING ? MergedRequest.like(next.request)
+                    : null;
             List<Call> calls = merged == null ? List.of(next) : fill(merged, next.version);
             for (Call each : calls) {
                 unsent.remove(each);

@@ -49,7 +49,8 @@ public final class ControllerContact {
     void onFollowerFetch(int brokerId, int maxWaitMs) {
         if (isLongSilent())
             fetchOverdueNanos.merge(brokerId,
-                    clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs) + expiresAfterNanos, Math::max);
+                    clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs) + expiresAfterNanos,
+                    Math::max);
     }
 
     /** Returns whether a broker has kept fetching from this one during a {@linkplain #isLongSilent long silence}. */

@@ -164,7 +164,8 @@ class ClientMemoryLimitTest {
             CompletableFuture<Boolean> checked = new CompletableFuture<>();
             network.shard(0).execute(
                     () -> network.shard(0).schedule(3 * NetLimits.PACE_CHECK_MS,
-                            () -> network.shard(0).schedule(NetLimits.PARTIAL_GRACE_MS, () -> checked.complete(true))));
+                            () -> network.shard(0).schedule(NetLimits.PARTIAL_GRACE_MS,
+                                    () -> checked.complete(true))));
             checked.get();
             slow.send(Arrays.copyOfRange(frame, 50_000, frame.length));
             network.request(0).responder().respondNothing();

@@ -1,5 +1,8 @@
 package io.tidemark.broker.net;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.netty.channel.epoll.Epoll;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.tls.TestAuthority;
@@ -20,8 +23,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A writer disconnects while the broker does not read its socket. */
 class SocketDrainTest {

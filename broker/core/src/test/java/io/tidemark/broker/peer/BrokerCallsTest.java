@@ -211,13 +211,15 @@ class BrokerCallsTest {
                 ids -> new WriteTxnMarkersRequestData()
                         .setMarkers(ids.mapToObj(id -> new WritableTxnMarker().setProducerId(id)).toList()),
                 ids -> new WriteTxnMarkersResponseData()
-                        .setMarkers(ids.mapToObj(id -> new WritableTxnMarkerResult().setProducerId(id)).toList()));
+                        .setMarkers(ids.mapToObj(id -> new WritableTxnMarkerResult().setProducerId(id))
+                                .toList()));
     }
 
     @Test
     void backlogOfAdditionsToTransactionsIsMerged() {
         assertMerged(5, ids -> additions(ids.mapToObj(id -> "t" + id)), ids -> {
-            AddPartitionsToTxnResponseData response = new AddPartitionsToTxnResponseData().setErrorCode((short) 1);
+            AddPartitionsToTxnResponseData response = new AddPartitionsToTxnResponseData()
+                    .setErrorCode((short) 1);
             ids.forEach(id -> response.resultsByTransaction()
                     .add(new AddPartitionsToTxnResult().setTransactionalId("t" + id)));
             return response;
@@ -226,7 +228,8 @@ class BrokerCallsTest {
 
     private static AddPartitionsToTxnRequestData additions(Stream<String> ids) {
         AddPartitionsToTxnRequestData request = new AddPartitionsToTxnRequestData();
-        ids.forEach(id -> request.transactions().add(new AddPartitionsToTxnTransaction().setTransactionalId(id)));
+        ids.forEach(
+                id -> request.transactions().add(new AddPartitionsToTxnTransaction().setTransactionalId(id)));
         return request;
     }
 
@@ -241,8 +244,10 @@ class BrokerCallsTest {
         ApiMessage all = request.apply(IntStream.range(0, 50));
         assertThat(links.getLast().requests).containsExactly(all, all);
 
-        shard.run(() -> links.getLast().pending.remove().accept(response.apply(IntStream.range(0, 50).map(id -> 49 - id))));
-        assertThat(responses).isEqualTo(IntStream.range(0, 50).mapToObj(id -> response.apply(IntStream.of(id))).toList());
+        shard.run(() -> links.getLast().pending.remove()
+                .accept(response.apply(IntStream.range(0, 50).map(id -> 49 - id))));
+        assertThat(responses)
+                .isEqualTo(IntStream.range(0, 50).mapToObj(id -> response.apply(IntStream.of(id))).toList());
         shard.run(calls::close);
         assertThat(responses.subList(50, responses.size())).hasSize(50).containsOnlyNulls();
     }
@@ -255,7 +260,8 @@ class BrokerCallsTest {
         passMs(0);
         connect();
         assertThat(links.getLast().requests)
-                .extracting(each -> ((AddPartitionsToTxnRequestData) each).transactions().size()).containsExactly(4, 4);
+                .extracting(each -> ((AddPartitionsToTxnRequestData) each).transactions().size())
+                .containsExactly(4, 4);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.tidemark.broker.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Broker 1 leads a partition, and gets no further response from the controllers. */
 class ControllerOutageTest {
@@ -26,7 +27,8 @@ class ControllerOutageTest {
 
     private void lead(PartitionCreated.Builder partition) {
         images.set(ClusterImage.EMPTY.replay(List.of(Events.registered(1, 10), Events.unfenced(1, 10),
-                Events.registered(2, 20), Events.unfenced(2, 20), Events.registered(3, 30), Events.unfenced(3, 30),
+                Events.registered(2, 20), Events.unfenced(2, 20), Events.registered(3, 30),
+                Events.unfenced(3, 30),
                 Events.topic(TOPIC, "t"), Events.created(partition)), 8).after());
         contact.onResponse(scheduler.clock().monotonicNanos());
     }

@@ -137,7 +137,8 @@ final class BrokerNode {
                 budgets.of(StateKind.CONNECTIONS));
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
         logins = PeerLogins.of(config, NodeConfig.Role.BROKER);
-        connections = new RpcControllerCalls(shard(), transport(), voters, RpcControllerCalls.CONNECT_TIMEOUT_MS);
+        connections = new RpcControllerCalls(shard(), transport(), voters,
+                RpcControllerCalls.CONNECT_TIMEOUT_MS);
     }
 
     private ControllerCalls newCalls() {

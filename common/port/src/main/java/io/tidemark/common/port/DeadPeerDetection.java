@@ -41,7 +41,8 @@ public final class DeadPeerDetection {
         int timeoutMs = Math.max(USER_TIMEOUT_MS, ROUND_TRIPS * roundTripMs);
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEPALIVE_IDLE_S);
-        channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S * timeoutMs / USER_TIMEOUT_MS);
+        channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL,
+                KEEPALIVE_INTERVAL_S * timeoutMs / USER_TIMEOUT_MS);
         channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, timeoutMs);
     }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KnownAddresses {
     /** Shared by all connections between nodes, as the JVM's own cache is. */
-    public static final KnownAddresses OF_NODES = new KnownAddresses(SystemClock.INSTANCE, host -> new InetSocketAddress(host, 0).getAddress());
+    public static final KnownAddresses OF_NODES = new KnownAddresses(SystemClock.INSTANCE,
+            host -> new InetSocketAddress(host, 0).getAddress());
 
     /** How long a caller waits for the lookup of a name that has a last address. */
     static final int LOOKUP_WAIT_MS = 100;
@@ -52,7 +53,8 @@ public final class KnownAddresses {
      * @return completes on any thread, never exceptionally; with an unresolved address if there is none
      * @throws RejectedExecutionException if the name has no last address and the lookup cannot run, or the timers have ended
      */
-    public CompletableFuture<InetSocketAddress> resolve(String host, int port, Executor lookups, ScheduledExecutorService timers) {
+    public CompletableFuture<InetSocketAddress> resolve(String host, int port, Executor lookups,
+            ScheduledExecutorService timers) {
         CompletableFuture<InetSocketAddress> result = new CompletableFuture<>();
         InetAddress last = lastAddress(host);
         try {
@@ -62,7 +64,8 @@ public final class KnownAddresses {
                 throw full;
         }
         if (last != null && !result.isDone()) {
-            Future<?> _ = timers.schedule(() -> result.complete(new InetSocketAddress(last, port)), LOOKUP_WAIT_MS, TimeUnit.MILLISECONDS);
+            Future<?> _ = timers.schedule(() -> result.complete(new InetSocketAddress(last, port)),
+                    LOOKUP_WAIT_MS, TimeUnit.MILLISECONDS);
         }
         return result;
     }
@@ -74,9 +77,11 @@ public final class KnownAddresses {
             return new InetSocketAddress(address, port);
         }
         long expiryMs = clock.monotonicMs() + MAX_FAILING_MS;
-        addresses.computeIfPresent(host, (_, last) -> new LastAddress(last.address(), Math.min(last.expiryMs(), expiryMs)));
+        addresses.computeIfPresent(host,
+                (_, last) -> new LastAddress(last.address(), Math.min(last.expiryMs(), expiryMs)));
         InetAddress last = lastAddress(host);
-        return last == null ? InetSocketAddress.createUnresolved(host, port) : new InetSocketAddress(last, port);
+        return last == null ? InetSocketAddress.createUnresolved(host, port)
+                : new InetSocketAddress(last, port);
     }
 
     private void remember(String host, InetAddress address) {

@@ -1,5 +1,8 @@
 package io.tidemark.common.port;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,8 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class KnownAddressesTest {
     private static final InetAddress FIRST = InetAddress.ofLiteral("192.0.2.1");
@@ -76,7 +77,8 @@ class KnownAddressesTest {
 
     @Test
     void theNumberOfNamesIsBounded() {
-        List<String> names = IntStream.rangeClosed(0, KnownAddresses.MAX_NAMES).mapToObj(i -> "n" + i).toList();
+        List<String> names = IntStream.rangeClosed(0, KnownAddresses.MAX_NAMES).mapToObj(i -> "n" + i)
+                .toList();
         names.forEach(this::resolve);
         answer = null;
         assertThat(names).filteredOn(each -> resolve(each) == null).hasSize(1);
@@ -87,7 +89,8 @@ class KnownAddressesTest {
     }
 
     private @Nullable InetAddress resolve(String host, Executor lookups) {
-        CompletableFuture<InetSocketAddress> result = addresses.resolve(host, 9092, lookups, timers.eventLoop());
+        CompletableFuture<InetSocketAddress> result = addresses.resolve(host, 9092, lookups,
+                timers.eventLoop());
         timers.advanceTimeBy(KnownAddresses.LOOKUP_WAIT_MS, TimeUnit.MILLISECONDS);
         timers.runPendingTasks();
         assertThat(result).isDone();

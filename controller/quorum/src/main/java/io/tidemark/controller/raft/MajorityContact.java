@@ -35,7 +35,9 @@ final class MajorityContact {
     /** Returns 0 if a majority of the voters has responded within the time; the leader itself always counts. */
     int heartbeatDelayMs(int leader, Collection<Integer> voters, long withinMs) {
         long sinceMs = clock.monotonicMs() - withinMs;
-        long silent = voters.stream().filter(each -> each != leader && responseMs.getOrDefault(each, leadingSinceMs) < sinceMs).count();
+        long silent = voters.stream()
+                .filter(each -> each != leader && responseMs.getOrDefault(each, leadingSinceMs) < sinceMs)
+                .count();
         return silent > (voters.size() - 1) / 2 ? HEARTBEAT_DELAY_MS : 0;
     }
 }

@@ -212,8 +212,9 @@ public final class RaftNode implements AutoCloseable {
      * missed the responses of a majority to two of JRaft's heartbeats. Usually 0. Safe on any thread.
      */
     public int heartbeatDelayMs(Collection<Integer> voters) {
-        return Math.max(timers.slowness().starvationMs(), members.majority().heartbeatDelayMs(settings.self().nodeId(), voters,
-                (long) ElectionTimers.JRAFT_TIMEOUTS * settings.elections().timeoutMs()));
+        return Math.max(timers.slowness().starvationMs(),
+                members.majority().heartbeatDelayMs(settings.self().nodeId(), voters,
+                        (long) ElectionTimers.JRAFT_TIMEOUTS * settings.elections().timeoutMs()));
     }
 
     /** The voters and their progress. */

@@ -81,7 +81,9 @@ final class PeerConnection {
             return connection;
         }
         try {
-            KnownAddresses.OF_NODES.resolve(endpoint.getIp(), endpoint.getPort(), transport.lookups(), transport.eventLoop()).thenAccept(connection::connect);
+            KnownAddresses.OF_NODES
+                    .resolve(endpoint.getIp(), endpoint.getPort(), transport.lookups(), transport.eventLoop())
+                    .thenAccept(connection::connect);
         } catch (RejectedExecutionException full) {
             connection.connected.tryFailure(full);
         }
@@ -103,11 +105,11 @@ final class PeerConnection {
                     }
                 });
         RoundTripTimes.OF_NODES.connect(bootstrap, address, timeoutMs).addListener((ChannelFuture result) -> {
-                    if (!result.isSuccess())
-                        connected.tryFailure(result.cause());
-                    else if (transport.clientTls() == null)
-                        sendHello(result.channel());
-                });
+            if (!result.isSuccess())
+                connected.tryFailure(result.cause());
+            else if (transport.clientTls() == null)
+                sendHello(result.channel());
+        });
     }
 
     private void initPipeline(Channel channel) {

@@ -71,7 +71,9 @@ public final class TcpPortProbe implements PortProbe {
         Attempt attempt = new Attempt(callback);
         attempt.startTimer();
         try {
-            Future<?> _ = KnownAddresses.OF_NODES.resolve(host, port, transport.lookups(), transport.eventLoop()).thenAccept(address -> connect(address, attempt));
+            Future<?> _ = KnownAddresses.OF_NODES
+                    .resolve(host, port, transport.lookups(), transport.eventLoop())
+                    .thenAccept(address -> connect(address, attempt));
         } catch (RejectedExecutionException full) {
             attempt.complete(ProbeResult.UNKNOWN);
         }

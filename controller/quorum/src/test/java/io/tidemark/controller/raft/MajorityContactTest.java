@@ -1,9 +1,10 @@
 package io.tidemark.controller.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.sim.SimulatedClock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class MajorityContactTest {
     private static final int WITHIN_MS = 900;

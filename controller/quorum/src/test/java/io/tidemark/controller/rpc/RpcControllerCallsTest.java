@@ -92,7 +92,8 @@ class RpcControllerCallsTest {
     }
 
     private RpcTransport transport(int shard) {
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, task -> lookups.execute(task), RpcCallServer.TYPES, null,
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, task -> lookups.execute(task),
+                RpcCallServer.TYPES, null,
                 PeerLogins.NONE, new Handshake() {
                     @Override
                     public HelloRequest hello() {

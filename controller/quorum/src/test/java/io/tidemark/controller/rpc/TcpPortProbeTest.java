@@ -79,7 +79,8 @@ class TcpPortProbeTest {
                 .isEqualTo(ProbeResult.REFUSED);
         assertThat(TcpPortProbe.resultOf(new NoRouteToHostException("No route to host")))
                 .isEqualTo(ProbeResult.REFUSED);
-        assertThat(TcpPortProbe.resultOf(new UnknownHostException("no such host"))).isEqualTo(ProbeResult.UNKNOWN);
+        assertThat(TcpPortProbe.resultOf(new UnknownHostException("no such host")))
+                .isEqualTo(ProbeResult.UNKNOWN);
         assertThat(TcpPortProbe.resultOf(new ConnectTimeoutException("timed out")))
                 .isEqualTo(ProbeResult.UNKNOWN);
         assertThat(TcpPortProbe.resultOf(new IOException("too many open files")))
@@ -94,7 +95,7 @@ class TcpPortProbeTest {
     @Test
     void aProbeThatCannotRunIsNotARefusal() throws Exception {
         assertThat(probe("unknown.invalid", 9092, _ -> {
- throw new RejectedExecutionException("full");
+            throw new RejectedExecutionException("full");
         })).isEqualTo(ProbeResult.UNKNOWN);
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.replication.request;
 
-
 /**
  * A batch that a leader has appended, and that a later leader may still commit.
  *

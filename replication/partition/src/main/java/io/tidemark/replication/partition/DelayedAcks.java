@@ -24,7 +24,8 @@ final class DelayedAcks {
 
     /** Responds to a written request with acks 0 or 1, now or later. */
     void acknowledge(PendingProduce produce) {
-        if (produce.request().acks() == 1 && produce.request().origin() == AppendOrigin.CLIENT && isr.isRecentlyCutOff() && delayed.size() < context.limits().maxWaitingProduces())
+        if (produce.request().acks() == 1 && produce.request().origin() == AppendOrigin.CLIENT
+                && isr.isRecentlyCutOff() && delayed.size() < context.limits().maxWaitingProduces())
             delayed.add(produce);
         else
             produce.succeed();
@@ -32,7 +33,8 @@ final class DelayedAcks {
 
     /** Acknowledges the oldest requests as far as their timeouts are over, and all if the leader is no longer cut off. */
     void release() {
-        while (!delayed.isEmpty() && (!isr.isRecentlyCutOff() || delayed.getFirst().deadlineMs() <= context.nowMs()))
+        while (!delayed.isEmpty()
+                && (!isr.isRecentlyCutOff() || delayed.getFirst().deadlineMs() <= context.nowMs()))
             delayed.removeFirst().succeed();
     }
 

@@ -470,7 +470,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** This replica may remain the leader after all, and would then store the retry of a batch without idempotence again. */
     private void sendWritersAway() {
         long beforeMs = context.nowMs() - ReplicationLimits.SHORT_OUTAGE_MS;
-        produces.failIf(each -> each.isSafeToRetry() || each.sinceMs() <= beforeMs, Errors.NOT_LEADER_OR_FOLLOWER);
+        produces.failIf(each -> each.isSafeToRetry() || each.sinceMs() <= beforeMs,
+                Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     private void setTimer() {

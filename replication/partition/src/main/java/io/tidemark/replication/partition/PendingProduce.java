@@ -28,6 +28,7 @@ record PendingProduce(ProduceRequest request, ProduceResult success, int leaderE
     }
 
     void fail(ProduceResult result) {
-        request.listener().failedAfterAppend(result, new UncommittedBatch(leaderEpoch, success, deadlineMs()));
+        request.listener().failedAfterAppend(result,
+                new UncommittedBatch(leaderEpoch, success, deadlineMs()));
     }
 }

@@ -1,9 +1,10 @@
 package io.tidemark.replication.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A leader that reaches only its clients does not acknowledge records that it may have to truncate. */
 class DelayedAcksTest {

@@ -120,7 +120,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     public void handle(ApiRequest<FetchRequestData> request, Responder<FetchResponseData> responder) {
         FetchRequestData body = request.body();
         if (isInterBroker(request))
-            images.onFollowerFetch(Math.max(body.replicaId(), body.replicaState().replicaId()), body.maxWaitMs());
+            images.onFollowerFetch(Math.max(body.replicaId(), body.replicaState().replicaId()),
+                    body.maxWaitMs());
         ConnectionFetches fetches = connections.of(request.connection());
         FetchTask task = new FetchTask(fetches, request, responder);
         if (PipelineFields.inFlight(body) > 0)

@@ -153,7 +153,8 @@ public final class BrokerLink implements RequestLink {
     }
 
     private CompletableFuture<InetSocketAddress> resolve(String host, int port, Executor resolver) {
-        return security.profile().isOwnCluster() ? KnownAddresses.OF_NODES.resolve(host, port, resolver, shard.eventLoop())
+        return security.profile().isOwnCluster()
+                ? KnownAddresses.OF_NODES.resolve(host, port, resolver, shard.eventLoop())
                 : CompletableFuture.supplyAsync(() -> new InetSocketAddress(host, port), resolver);
     }
 
@@ -179,11 +180,12 @@ public final class BrokerLink implements RequestLink {
                         channelToInit.pipeline().addLast(new Responses());
                     }
                 });
-        ChannelFuture attempt = security.profile().isOwnCluster() ? RoundTripTimes.OF_NODES.connect(bootstrap, address, timeoutMs) : bootstrap.connect(address);
+        ChannelFuture attempt = security.profile().isOwnCluster()
+                ? RoundTripTimes.OF_NODES.connect(bootstrap, address, timeoutMs) : bootstrap.connect(address);
         attempt.addListener((ChannelFuture connecting) -> {
-                    if (!connecting.isSuccess())
-                        fail(String.valueOf(connecting.cause().getMessage()));
-                });
+            if (!connecting.isSuccess())
+                fail(String.valueOf(connecting.cause().getMessage()));
+        });
     }
 
     @Override
@@ -321,7 +323,8 @@ public final class BrokerLink implements RequestLink {
 
         @Override
         public int roundTripMs() {
-            return channel != null && channel.remoteAddress() instanceof InetSocketAddress peer ? RoundTripTimes.OF_NODES.recentMs(peer.getAddress()) : 0;
+            return channel != null && channel.remoteAddress() instanceof InetSocketAddress peer
+                    ? RoundTripTimes.OF_NODES.recentMs(peer.getAddress()) : 0;
         }
     }
 

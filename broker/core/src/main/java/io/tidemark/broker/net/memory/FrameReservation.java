@@ -8,7 +8,7 @@ public final class FrameReservation {
     private final Shard shard;
     private final int bytes;
     private final Runnable whenGranted;
-    
+
     /** Once it is requested, only the lane's shard uses this. */
     private String user;
     private boolean isGranted;

@@ -86,7 +86,8 @@ final class MemoryLane {
 
     /** As {@link FrameReservation#demote}. If too much is suspended already, the frame continues as it is. */
     void demote(FrameReservation reservation, int keptBytes) {
-        if (!waiting.containsKey(SLOW_SENDERS) && bytesOf(SLOW_SENDERS) < limitBytes - limitBytes / FAST_ONE_IN) {
+        if (!waiting.containsKey(SLOW_SENDERS)
+                && bytesOf(SLOW_SENDERS) < limitBytes - limitBytes / FAST_ONE_IN) {
             release(reservation);
             reservation.setUser(SLOW_SENDERS);
             count(SLOW_SENDERS, reservation.bytes());

@@ -35,7 +35,8 @@ class InDoubtWritesTest {
     private final SimulatedShard shard = scheduler.shard("shard");
     private final ClusterImage image = ClusterImage.EMPTY.replay(List.of(Events.registered(2, 20),
             Events.unfenced(2, 20), Events.topic(PARTITION.topicId(), "t"),
-            Events.created(Events.partition(PARTITION.topicId(), 0, 2).setLeaderEpoch(NEW_EPOCH))), 4).after();
+            Events.created(Events.partition(PARTITION.topicId(), 0, 2).setLeaderEpoch(NEW_EPOCH))), 4)
+            .after();
     private final Queue<Consumer<@Nullable ApiMessage>> requests = new ArrayDeque<>();
     private final InDoubtWrites writes = new InDoubtWrites(shard, scheduler.clock(), () -> image,
             (_, _, _, _, callback) -> requests.add(callback));
@@ -59,7 +60,8 @@ class InDoubtWritesTest {
     private void respond(PartitionData log) {
         passMs(InDoubtWrites.POLL_MS);
         requests.remove().accept(new FetchResponseData().setResponses(List
-                .of(new FetchableTopicResponse().setTopicId(PARTITION.topicId()).setPartitions(List.of(log)))));
+                .of(new FetchableTopicResponse().setTopicId(PARTITION.topicId())
+                        .setPartitions(List.of(log)))));
         passMs(0);
     }
 

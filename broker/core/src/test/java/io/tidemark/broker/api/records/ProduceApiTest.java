@@ -326,7 +326,8 @@ class ProduceApiTest {
         write(broker, BY_ID_VERSION, "t", id, 0, records(T0));
         try (RawClient client = broker.connect()) {
             long startMs = SystemClock.INSTANCE.monotonicMs();
-            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION, produce(-1, to("t", id, part(0, records(T0))))));
+            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                    produce(-1, to("t", id, part(0, records(T0))))));
             client.receive();
             long usualMs = SystemClock.INSTANCE.monotonicMs() - startMs;
             client.send(stalled);
@@ -338,7 +339,8 @@ class ProduceApiTest {
 
             broker.reassign(two, List.of(TestBroker.SELF));
             for (int i = 0; i < 2; i++)
-                assertThat(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION)).baseOffset()).isEqualTo(i);
+                assertThat(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION)).baseOffset())
+                        .isEqualTo(i);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.tidemark.broker.net.link;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
@@ -13,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A link reports its failure on its shard, and never during a call of its owner. */
 class BrokerLinkTest {
@@ -70,7 +71,8 @@ class BrokerLinkTest {
                 closedOnShard.complete(shard.inShard());
             }
         };
-        return await(shard.eventLoop().submit(() -> BrokerLink.open(shard, Runnable::run, security, peer.getInetAddress().getHostAddress(), peer.getLocalPort(), timeoutMs, listener)));
+        return await(shard.eventLoop().submit(() -> BrokerLink.open(shard, Runnable::run, security,
+                peer.getInetAddress().getHostAddress(), peer.getLocalPort(), timeoutMs, listener)));
     }
 
     private static <T> T await(Future<T> result) throws Exception {

@@ -1,6 +1,5 @@
 package io.tidemark.common.port.delay;
 
-
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -28,7 +27,8 @@ import java.util.function.ToLongFunction;
  */
 public final class RoundTripTimes {
     /** Shared by all connections between nodes, so that a new one starts with what the others have measured. */
-    public static final RoundTripTimes OF_NODES = new RoundTripTimes(SystemClock.INSTANCE, RoundTripTimes::kernelEstimateMs);
+    public static final RoundTripTimes OF_NODES = new RoundTripTimes(SystemClock.INSTANCE,
+            RoundTripTimes::kernelEstimateMs);
 
     /** The longest timeout for connecting, which is the first one of Kafka. */
     static final int MAX_CONNECT_TIMEOUT_MS = 10_000;
@@ -65,7 +65,9 @@ public final class RoundTripTimes {
      */
     public ChannelFuture connect(Bootstrap bootstrap, InetSocketAddress address, int timeoutMs) {
         PeerPath path = path(address.getAddress());
-        return bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.max(timeoutMs, HEADROOM * path.roundTripMs().get()))
+        return bootstrap
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                        Math.max(timeoutMs, HEADROOM * path.roundTripMs().get()))
                 .connect(address).addListener((ChannelFuture attempt) -> {
                     if (attempt.isSuccess())
                         attempt.channel().pipeline().addFirst(new Sampling(path));
@@ -91,7 +93,8 @@ public final class RoundTripTimes {
         if (bootstrap.config().group().isShuttingDown() || !path.isProbing().compareAndSet(false, true))
             return;
         bootstrap.clone().option(ChannelOption.CONNECT_TIMEOUT_MILLIS, MAX_CONNECT_TIMEOUT_MS)
-                .handler(new ChannelInboundHandlerAdapter()).connect(address).addListener((ChannelFuture probe) -> {
+                .handler(new ChannelInboundHandlerAdapter()).connect(address)
+                .addListener((ChannelFuture probe) -> {
                     path.isProbing().set(false);
                     if (probe.isSuccess()) {
                         path.roundTripMs().set(measureMs(probe.channel()));
@@ -106,7 +109,8 @@ public final class RoundTripTimes {
 
     /** Unlike the duration of a call, the estimate of Linux includes neither retransmissions nor the pauses of a process. */
     private static long kernelEstimateMs(Channel channel) {
-        return channel instanceof EpollSocketChannel socket && socket.isOpen() ? TimeUnit.MICROSECONDS.toMillis(socket.tcpInfo().rtt()) : 0;
+        return channel instanceof EpollSocketChannel socket && socket.isOpen()
+                ? TimeUnit.MICROSECONDS.toMillis(socket.tcpInfo().rtt()) : 0;
     }
 
     /** Samples a connection when it has received data, so that an idle one needs no timer. On its event loop. */

@@ -1,15 +1,16 @@
 package io.tidemark.common.port.delay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
-import io.netty.channel.ChannelFactory;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -34,7 +35,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Connects over the loopback interface, where the test decides how long a round trip seems to take. */
 class RoundTripTimesTest {
@@ -42,7 +42,8 @@ class RoundTripTimesTest {
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     private final ServerSocket peer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final InetSocketAddress address = new InetSocketAddress(peer.getInetAddress(), peer.getLocalPort());
+    private final InetSocketAddress address = new InetSocketAddress(peer.getInetAddress(),
+            peer.getLocalPort());
     private final List<Integer> timeouts = new CopyOnWriteArrayList<>();
     private final BlockingQueue<Runnable> probes = new LinkedBlockingQueue<>();
     private final Semaphore closedProbes = new Semaphore(0);
@@ -108,14 +109,16 @@ class RoundTripTimesTest {
 
     @Test
     void theNumberOfAddressesIsBounded() {
-        List<InetAddress> addresses = IntStream.rangeClosed(0, RoundTripTimes.MAX_ADDRESSES).mapToObj(i -> InetAddress.ofLiteral("127.1." + i / 256 + "." + i % 256)).toList();
+        List<InetAddress> addresses = IntStream.rangeClosed(0, RoundTripTimes.MAX_ADDRESSES)
+                .mapToObj(i -> InetAddress.ofLiteral("127.1." + i / 256 + "." + i % 256)).toList();
         addresses.forEach(each -> times.path(each).roundTripMs().set(100));
         assertThat(addresses).filteredOn(each -> times.recentMs(each) == 0).hasSize(1);
     }
 
     private static void assertDetection(Channel channel, int timeoutMs, int keepaliveIntervalS) {
         assertThat(channel.config().getOption(EpollChannelOption.TCP_USER_TIMEOUT)).isEqualTo(timeoutMs);
-        assertThat(channel.config().getOption(EpollChannelOption.TCP_KEEPINTVL)).isEqualTo(keepaliveIntervalS);
+        assertThat(channel.config().getOption(EpollChannelOption.TCP_KEEPINTVL))
+                .isEqualTo(keepaliveIntervalS);
     }
 
     private void receive(Channel channel, long atMs, long newRoundTripMs) throws Exception {
@@ -131,8 +134,10 @@ class RoundTripTimesTest {
 
     /** Returns the attempt after its listeners have run. */
     private ChannelFuture connect() throws Exception {
-        ChannelFactory<Channel> sockets = () -> new EpollSocketChannel().pipeline().addLast(new SlowPath()).channel();
-        Bootstrap bootstrap = new Bootstrap().group(loop).channelFactory(sockets).handler(new ChannelInboundHandlerAdapter());
+        ChannelFactory<Channel> sockets = () -> new EpollSocketChannel().pipeline().addLast(new SlowPath())
+                .channel();
+        Bootstrap bootstrap = new Bootstrap().group(loop).channelFactory(sockets)
+                .handler(new ChannelInboundHandlerAdapter());
         ChannelFuture attempt = times.connect(bootstrap, address, TIMEOUT_MS).await();
         loop.submit(() -> {}).get();
         return attempt;
@@ -141,10 +146,12 @@ class RoundTripTimesTest {
     /** Fails each attempt whose timeout is shorter than a round trip, and holds probes back. */
     private final class SlowPath extends ChannelOutboundHandlerAdapter {
         @Override
-        public void connect(ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
+        public void connect(ChannelHandlerContext context, SocketAddress remote, SocketAddress local,
+                ChannelPromise promise) {
             int timeoutMs = context.channel().config().getConnectTimeoutMillis();
             Runnable attempt = () -> {
-                ChannelFuture _ = timeoutMs < roundTripMs ? promise.setFailure(new ConnectTimeoutException()) : context.connect(remote, promise);
+                ChannelFuture _ = timeoutMs < roundTripMs ? promise.setFailure(new ConnectTimeoutException())
+                        : context.connect(remote, promise);
             };
             if (timeoutMs == RoundTripTimes.MAX_CONNECT_TIMEOUT_MS) {
                 ChannelFuture _ = context.channel().closeFuture().addListener(_ -> closedProbes.release());

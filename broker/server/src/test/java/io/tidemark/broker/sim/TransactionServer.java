@@ -88,9 +88,7 @@ final class TransactionServer {
                 MemoryBudgets.unlimited(), new DeletedTopicMarkers(images, (_, _) -> {}));
         requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier, (_, _) -> {
             throw new AssertionError("no simulated topic validates schemas");
-        }, SpareThreads.NONE, (_, _, _, _, _) -> {
-            throw new AssertionError("all simulated producers are idempotent");
-        }));
+        }, SpareThreads.NONE, peersAt(SimulatedLink.PORT)));
         requests.add(new InitProducerIdApi(
                 new ProducerIdBlocks(incarnation.first(), incarnation.broker().id, incarnation::epoch,
                         (_, _, body, _, _, _) -> {
@@ -110,11 +108,15 @@ final class TransactionServer {
 
     /** Returns connections of their own to the other brokers. */
     Peers peers() {
+        return peersAt(SimulatedPeerHandler.PORT);
+    }
+
+    private Peers peersAt(int port) {
         ClusterBroker from = incarnation.broker();
         return SimulatedPeers.of(incarnation.first(),
                 broker -> incarnation.images.isAlive(broker) ? incarnation.address(broker) : Optional.empty(),
                 (host, listener) -> new SimulatedLink(from.host, incarnation.first(),
-                        from.world.network.host(host), SimulatedPeerHandler.PORT, listener));
+                        from.world.network.host(host), port, listener));
     }
 
     /**

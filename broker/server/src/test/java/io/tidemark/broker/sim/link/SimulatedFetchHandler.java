@@ -28,6 +28,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchMetadata;
+import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +119,7 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
                 throw new AssertionError("a pipelined fetch was sent to a leader that has not accepted any");
             request.unknownTaggedFields().clear();
         }
-        if (request.sessionEpoch() == FetchMetadata.INITIAL_EPOCH)
+        if (new FetchMetadata(request.sessionId(), request.sessionEpoch()).isFull())
             begin();
         else if (session == null || request.sessionId() != sessionId || request.sessionEpoch() != nextEpoch) {
             respond(new FetchResponseData().setErrorCode(Errors.INVALID_FETCH_SESSION_EPOCH.code()));
@@ -155,13 +156,18 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
         for (FetchRequestData.FetchTopic topic : request.topics()) {
             for (FetchRequestData.FetchPartition each : topic.partitions())
                 open.put(new FetchKey(topic.topicId(), "", each.partition()),
-                        new PartitionFetch(
-                                new FetchReader.Follower(request.replicaState().replicaId(),
-                                        request.replicaState().replicaEpoch(), each.logStartOffset(),
-                                        each.highWatermark()),
+                        new PartitionFetch(reader(request.replicaState(), each),
                                 each.fetchOffset(), each.currentLeaderEpoch(), each.lastFetchedEpoch(),
                                 each.partitionMaxBytes()));
         }
+    }
+
+    private static FetchReader reader(FetchRequestData.ReplicaState replica,
+            FetchRequestData.FetchPartition partition) {
+        if (replica.replicaId() == FetchRequest.DEBUGGING_CONSUMER_ID)
+            return new FetchReader.Repair();
+        return new FetchReader.Follower(replica.replicaId(), replica.replicaEpoch(),
+                partition.logStartOffset(), partition.highWatermark());
     }
 
     private FetchResponseData response(List<FetchSession.SessionResult> answers) {

@@ -16,8 +16,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 /** Follows the moves of a plan by the responses of brokers. */
 final class PlanProgress {
     /**
-     * After how many observations in a row a partition that is neither being reassigned nor done counts as cancelled. A
-     * broker may answer from metadata that do not have the reassignment yet.
+     * After how many observations in a row a move that is neither listed nor in sync has ended: it was cancelled, or a
+     * new replica has left the ISR again. A broker may answer from metadata that do not have the reassignment yet.
      */
     static final int ABSENCES = 8;
 
@@ -59,7 +59,7 @@ final class PlanProgress {
             if (reassigning.contains(move.partition()))
                 absences.remove(move.partition());
             else if (absences.merge(move.partition(), 1, Integer::sum) >= ABSENCES)
-                return State.REPLACED;
+                return hasNewReplicas(move, partition) ? State.DONE : State.REPLACED;
             return State.UNDER_WAY;
         }).replaced();
         cancelled.addAll(replaced);
@@ -70,8 +70,11 @@ final class PlanProgress {
 
     /** Whether a partition has its new replicas, and those that were added are in sync. */
     private static boolean isDone(PlannedMove move, TopicPartitionInfo partition) {
-        return BrokerIdList.of(partition.replicas()).equals(move.to())
-                && BrokerIdList.of(partition.isr()).containsAll(move.adding());
+        return hasNewReplicas(move, partition) && BrokerIdList.of(partition.isr()).containsAll(move.adding());
+    }
+
+    private static boolean hasNewReplicas(PlannedMove move, TopicPartitionInfo partition) {
+        return BrokerIdList.of(partition.replicas()).equals(move.to());
     }
 
     /** The moves that somebody else has cancelled or replaced, and those that did not start because of that. */

@@ -72,6 +72,19 @@ class PlanProgressTest {
     }
 
     @Test
+    void aNewReplicaThatHasLeftTheIsrAgainIsNoCancellation() {
+        List<PlannedMove> moves = List.of(move(0, List.of(1, 2), List.of(1, 3)), move(1, List.of(1), List.of(2)));
+        PlanProgress progress = new PlanProgress(moves, List.of(), 1, 1);
+        progress.moves().start(_ -> true);
+
+        for (int i = 0; i < PlanProgress.ABSENCES; i++)
+            progress.observe(Set.of(), described(0, List.of(1, 3), List.of(1)));
+
+        assertThat(progress.cancelled()).isEmpty();
+        assertThat(progress.moves().start(_ -> true)).containsExactly(moves.getLast());
+    }
+
+    @Test
     void aMoveThatSomebodyCancelledIsNotWaitedForAndNotCalledDone() {
         PlannedMove move = move(0, List.of(1, 2), List.of(1, 3));
         PlanProgress progress = new PlanProgress(List.of(move), List.of(), 1, 1);

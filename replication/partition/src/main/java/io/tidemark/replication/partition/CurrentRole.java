@@ -165,7 +165,7 @@ final class CurrentRole implements LogJobs.Owner {
     private void follow(PartitionRegistration next) {
         leave();
         pending.failWrites(Errors.NOT_LEADER_OR_FOLLOWER);
-        Follower follower = new Follower(local, pending.fetches(), trimming, next);
+        Follower follower = new Follower(context.brokerId(), local, pending.fetches(), trimming, next);
         role = follower;
         listener.run();
         notifyIfReady(follower);

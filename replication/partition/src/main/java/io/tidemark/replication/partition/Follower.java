@@ -31,6 +31,7 @@ final class Follower implements PartitionRole {
 
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
 
+    private final int brokerId;
     private final LocalReplica local;
     private final PendingFetches pendingFetches;
     private final LogTrimming trimming;
@@ -47,8 +48,9 @@ final class Follower implements PartitionRole {
 
     private boolean isWaitingForStore;
 
-    Follower(LocalReplica local, PendingFetches pendingFetches, LogTrimming trimming,
+    Follower(int brokerId, LocalReplica local, PendingFetches pendingFetches, LogTrimming trimming,
             PartitionRegistration registration) {
+        this.brokerId = brokerId;
         this.local = local;
         this.pendingFetches = pendingFetches;
         this.trimming = trimming;
@@ -79,9 +81,10 @@ final class Follower implements PartitionRole {
         isWaitingForStore = false;
     }
 
-    /** Returns whether it lacks records that are known to be committed. */
+    /** Returns whether it lacks committed records. Until the leader has reported any, only the ISR can tell. */
     boolean isBehind() {
-        return local.log().logEndOffset() < leaderHighWatermark;
+        return leaderHighWatermark == Long.MAX_VALUE ? !registration.isr().contains(brokerId)
+                : local.log().logEndOffset() < leaderHighWatermark;
     }
 
     /**

@@ -142,12 +142,15 @@ class ThrottledReplicaTest {
     }
 
     @Test
-    void followerIsNotKnownToBeCaughtUpInANewEpoch() {
+    void inANewEpochOnlyTheIsrIsKnownToBeCaughtUp() {
         it.follow(2, 1);
         it.throttles.follower().setLimit(50);
         throttle(AS_FOLLOWER);
         received(0, 1);
         it.follow(3, 2);
+        assertThat(heldBackMs()).isZero();
+
+        it.assign(3, 3, 2, 3);
         assertThat(heldBackMs()).isPositive();
     }
 

@@ -1,10 +1,13 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.request.ConsumerLocation;
 import java.util.Set;
@@ -22,6 +25,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     private final NodeConfig node;
     private final @Nullable ControllerContact contact;
     private final Set<TopicIdPartition> staleLeaders = ConcurrentHashMap.newKeySet();
+    private final RecentAsyncWrites asyncWrites = new RecentAsyncWrites();
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile TopicSettings settings;
     private volatile long stuckMs;
@@ -109,6 +113,23 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     @Override
     public boolean haveControllersAnsweredSince(long sinceMs) {
         return contact == null || contact.hasAnsweredSince(sinceMs);
+    }
+
+    @Override
+    public void reportAsyncWrite(TopicIdPartition partition, long nowMs) {
+        asyncWrites.record(partition.topicId(), nowMs);
+    }
+
+    @Override
+    public boolean survivesShortOutage(TopicIdPartition partition) {
+        BrokerImage self = image.brokers().broker(node.nodeId());
+        return self != null && self.isAsyncTopic(partition.topicId())
+                && node.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) == ConfigSource.DEFAULT_CONFIG;
+    }
+
+    /** Returns the topics whose leaders on this broker have recently reported such a write. */
+    public AsyncTopics asyncTopics(long nowMs) {
+        return asyncWrites.topics(nowMs);
     }
 
     @Override

@@ -237,6 +237,7 @@ final class BrokerNode {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.reportCapacity(reporting::replicaCapacity);
+        created.reportAsyncTopics(() -> images.asyncTopics(environment.clock().monotonicMs()));
         StallMonitor monitor = new StallMonitor(environment, progress, logs, images, network.listeners());
         stalls = monitor;
         created.reportStalls(monitor);

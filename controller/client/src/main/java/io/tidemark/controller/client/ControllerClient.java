@@ -2,6 +2,7 @@ package io.tidemark.controller.client;
 
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
@@ -10,6 +11,7 @@ import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * A broker's client of the controllers: see the package. There is one per process. Confined to its shard, on which
@@ -63,6 +65,12 @@ public final class ControllerClient {
     public void reportCapacity(IntSupplier replicas) {
         shard.requireOwner(this);
         session.reportCapacity(replicas);
+    }
+
+    /** Keeps the topics with writers that do not wait for replication up to date in the metadata. */
+    public void reportAsyncTopics(Supplier<AsyncTopics> topics) {
+        shard.requireOwner(this);
+        session.reportAsyncTopics(topics);
     }
 
     /** Reports with each heartbeat how well the broker works; to be called before {@link #start}. */

@@ -3,12 +3,14 @@ package io.tidemark.controller.client;
 import com.google.protobuf.Message;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.wire.MalformedFrame;
+import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
@@ -84,6 +86,7 @@ final class ControllerSession {
     private LogDirectoryStatus logDirectoryStatus = LogDirectoryStatus.NO_FAILURES;
     private DirectoryAssignmentReporter reporter;
     private Supplier<OptionalInt> replicaCapacity = OptionalInt::empty;
+    private Supplier<AsyncTopics> asyncTopics = AsyncTopics::getDefaultInstance;
 
     /**
      * Creates the session of a broker that has not started yet.
@@ -119,6 +122,10 @@ final class ControllerSession {
 
     void reportCapacity(IntSupplier replicas) {
         replicaCapacity = () -> OptionalInt.of(replicas.getAsInt());
+    }
+
+    void reportAsyncTopics(Supplier<AsyncTopics> topics) {
+        asyncTopics = topics;
     }
 
     void reportStalls(StallSource stalls) {
@@ -370,6 +377,9 @@ final class ControllerSession {
                 .setWantFence(!ready || reporter.mustStayFenced())
                 .setWantShutDown(wantShutDown)
                 .setOfflineLogDirs(List.copyOf(offline));
+        AsyncTopics topics = asyncTopics.get();
+        if (AsyncTopicsField.isChange(image, broker.nodeId(), epoch, topics))
+            AsyncTopicsField.add(request, topics);
         LogEndField.add(request, logDirectoryStatus.logEnds());
         ReplicaCapacityField.add(request, replicaCapacity.get());
         return request;

@@ -6,10 +6,12 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ final class BrokerHeartbeatTracker {
     private final IntToLongFunction extraNanos;
 
     /** By broker id; the one with the oldest contact comes first. */
-    private final Map<Integer, BrokerHeartbeatState> byContact = new LinkedHashMap<>();
+    private final SequencedMap<Integer, BrokerHeartbeatState> byContact = new LinkedHashMap<>();
 
     /**
      * Creates an empty set.
@@ -71,6 +73,19 @@ final class BrokerHeartbeatTracker {
         byContact.remove(state.brokerId());
         byContact.put(state.brokerId(), state);
         state.onContact(by, nowNanos);
+    }
+
+    /** Continues a session that has just expired, until its broker has been without contact for a longer time. */
+    void extend(BrokerHeartbeatState expired, long longerNanos) {
+        expired.suspect(expired.contactNanos() + longerNanos);
+        byContact.putFirst(expired.brokerId(), expired);
+    }
+
+    /** Returns the ids of the brokers that are not overdue. */
+    Set<Integer> responsive(long nowNanos) {
+        return byContact.values().stream()
+                .filter(each -> nowNanos - each.contactNanos() < timeoutNanos + extraNanos.applyAsLong(each.brokerId()))
+                .map(BrokerHeartbeatState::brokerId).collect(Collectors.toSet());
     }
 
     void end(int brokerId) {

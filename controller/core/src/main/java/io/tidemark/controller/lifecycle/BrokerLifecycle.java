@@ -1,5 +1,6 @@
 package io.tidemark.controller.lifecycle;
 
+import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
@@ -60,6 +61,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         this.controller = controller;
         int sessionMs = config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
         BrokerPatience patience = new BrokerPatience(clock, sessionMs,
+                config.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) != ConfigSource.DEFAULT_CONFIG,
                 config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS), starvationMs);
         tracker = new BrokerHeartbeatTracker(
                 TimeUnit.MILLISECONDS.toNanos(sessionMs),

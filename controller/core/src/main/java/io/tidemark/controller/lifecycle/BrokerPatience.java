@@ -41,15 +41,17 @@ final class BrokerPatience {
 
     private final Clock clock;
     private final long sessionMs;
+    private final boolean isSessionConfigured;
     private final long intervalMs;
     private final IntSupplier starvationMs;
     private final Map<Integer, Past> pasts = new HashMap<>();
 
     /** @param starvationMs of this machine; it delays the heartbeats of all brokers, which may also share it */
-    BrokerPatience(Clock clock, long sessionMs, long intervalMs, IntSupplier starvationMs) {
+    BrokerPatience(Clock clock, long sessionMs, boolean isSessionConfigured, long intervalMs, IntSupplier starvationMs) {
         this.starvationMs = starvationMs;
         this.clock = clock;
         this.sessionMs = sessionMs;
+        this.isSessionConfigured = isSessionConfigured;
         this.intervalMs = intervalMs;
     }
 
@@ -90,6 +92,11 @@ final class BrokerPatience {
         long busyMs = Math.max(0, intervalMs + lateMs - sessionMs);
         long flappingMs = past == null ? 0 : Math.max(0, past.returns - 1) * sessionMs / 2;
         return Math.min(busyMs + flappingMs, Math.max(0, MAX_SESSION_MS - sessionMs));
+    }
+
+    /** Returns for how long a silent broker keeps the leadership of topics that have writers with acks 0 or 1. */
+    long asyncSessionMs() {
+        return isSessionConfigured ? sessionMs : MAX_SESSION_MS;
     }
 
     /** Returns how long a reported stall is tolerated. On average it began half an interval before it was noticed. */

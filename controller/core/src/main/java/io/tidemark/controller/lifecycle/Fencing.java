@@ -8,6 +8,7 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.controller.decision.partition.FenceBrokerSweep;
+import io.tidemark.controller.decision.partition.SilentBrokerSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
 import java.util.Comparator;
 import java.util.List;
@@ -101,9 +102,46 @@ final class Fencing {
 
     private void check() {
         nextCheck = null;
-        for (BrokerHeartbeatState each : tracker.expire(clock.monotonicNanos()))
-            fence(each.brokerId(), each.brokerEpoch(), "its heartbeats have stopped", _ -> {});
+        for (BrokerHeartbeatState each : tracker.expire(clock.monotonicNanos())) {
+            if (!deferFencing(each))
+                fenceSilent(each);
+        }
         scheduleCheck();
+    }
+
+    private void fenceSilent(BrokerHeartbeatState state) {
+        tracker.end(state.brokerId());
+        fence(state.brokerId(), state.brokerEpoch(), "its heartbeats have stopped", _ -> {});
+    }
+
+    /**
+     * Extends the session of a broker with async topics, and moves only its other leaders. If it is merely cut off or
+     * paused, successors would make it truncate records that it has acknowledged.
+     *
+     * @return false if the broker is to be fenced now
+     */
+    private boolean deferFencing(BrokerHeartbeatState state) {
+        BrokerImage broker = controller.newest().brokers().broker(state.brokerId());
+        long now = clock.monotonicNanos();
+        long longerNanos = TimeUnit.MILLISECONDS.toNanos(patience.asyncSessionMs());
+        if (broker == null || !broker.canLead() || !broker.hasAsyncTopics()
+                || now - state.contactNanos() >= longerNanos)
+            return false;
+        SilentBrokerSweep sweep = new SilentBrokerSweep(broker.id(), state.brokerEpoch(), tracker.responsive(now));
+        tracker.extend(state, longerNanos);
+        patience.onReplaced(broker.id());
+        return sweeps.begin(Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
+            if (outcome instanceof Outcome.Answered)
+                onRelieved(state, sweep.kept());
+        });
+    }
+
+    private void onRelieved(BrokerHeartbeatState state, int kept) {
+        if (kept > 0)
+            LOG.info("Broker {} is silent; it keeps {} partitions that have writers with acks 0 or 1 for up to {} ms",
+                    state.brokerId(), kept, patience.asyncSessionMs());
+        else if (state.isSuspected() && state.equals(tracker.find(state.brokerId(), state.brokerEpoch())))
+            fenceSilent(state);
     }
 
     /** Handles the end of a broker's connection. */

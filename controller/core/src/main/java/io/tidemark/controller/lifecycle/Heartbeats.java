@@ -2,20 +2,26 @@ package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.AsyncTopics;
+import io.tidemark.common.metadata.record.BrokerAsyncTopicsChanged;
+import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.QuorumController;
+import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
+import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.ReplicaCapacities;
 import io.tidemark.controller.decision.partition.ControlledShutdownSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
@@ -73,6 +79,7 @@ final class Heartbeats {
             logEnds.onHeartbeat(broker, LogEndField.read(request));
             capacities.put(broker.id(),
                     ReplicaCapacityField.read(request).orElse(ReplicaCapacities.UNLIMITED));
+            AsyncTopicsField.read(request).ifPresent(topics -> store(broker, topics));
             startChange(broker, action);
             offlineLogDirectories.onHeartbeat(broker, request.offlineLogDirs());
             response.setIsFenced(broker.isFenced()).setShouldShutDown(action == HeartbeatAction.SHUT_DOWN);
@@ -80,6 +87,16 @@ final class Heartbeats {
         if (report != null)
             StallFields.acknowledge(response, stalls.wantsProbes());
         callback.accept(new Answered<>(response));
+    }
+
+    /** A failure needs no handling, since the broker repeats the topics until its image has them. */
+    private void store(BrokerImage broker, AsyncTopics topics) {
+        MetadataRecord record = MetadataRecord.newBuilder().setBrokerAsyncTopicsChanged(BrokerAsyncTopicsChanged
+                .newBuilder().setBrokerId(broker.id()).setBrokerEpoch(broker.epoch()).setAsyncTopics(topics))
+                .build();
+        controller.submit((newest, _) -> new ControllerResult<>(
+                AsyncTopicsField.isChange(newest, broker.id(), broker.epoch(), topics) ? List.of(record) : List.of(),
+                topics), _ -> {});
     }
 
     private long gapMs(CallerConnection connection, BrokerImage broker) {

@@ -29,14 +29,15 @@ public final class ControllerFixture {
     public final SimulatedShard shard = scheduler.shard("controller");
     public final ScriptedQuorum quorum = new ScriptedQuorum(shard);
     public final FailingFaultHandler faults = new FailingFaultHandler();
-    public final NodeConfig config = NodeConfigs.of("node.id=" + NODE_ID);
+    public final NodeConfig config;
     public final QuorumController controller;
 
     public ControllerFixture() {
         this(ControllerLimits.DEFAULT);
     }
 
-    public ControllerFixture(ControllerLimits controllerLimits) {
+    public ControllerFixture(ControllerLimits controllerLimits, String... settings) {
+        config = NodeConfigs.of("node.id=" + NODE_ID + "\n" + String.join("\n", settings));
         TreeMap<String, Integer> levels = new TreeMap<>();
         levels.put("metadata.version", 1);
         controller = new QuorumController(shard, scheduler.clock(), new SeededRandomness(1), config, quorum,

@@ -2,9 +2,11 @@ package io.tidemark.controller.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.FakeConnection;
+import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.call.StallFields;
@@ -49,6 +51,7 @@ final class HeartbeatingBroker {
     private boolean stops;
     private @Nullable Supplier<StallReport> stalls;
     private OptionalInt capacity = OptionalInt.empty();
+    private @Nullable AsyncTopics asyncTopics;
 
     HeartbeatingBroker(LifecycleFixture fixture, int id, int incarnation) {
         this.fixture = fixture;
@@ -117,6 +120,8 @@ final class HeartbeatingBroker {
                 .setBrokerEpoch(epoch).setWantFence(wantsFence).setWantShutDown(stops)
                 .setCurrentMetadataOffset(fixture.endOffset() - heldBackBy)
                 .setOfflineLogDirs(List.copyOf(offline));
+        if (asyncTopics != null)
+            AsyncTopicsField.add(request, asyncTopics);
         ReplicaCapacityField.add(request, capacity);
         if (stalls != null)
             StallFields.add(request, stalls.get());
@@ -179,6 +184,10 @@ final class HeartbeatingBroker {
     /** Reports a capacity in all further heartbeats; empty for a release that reports none. */
     void reportCapacity(OptionalInt replicas) {
         capacity = replicas;
+    }
+
+    void reportAsyncTopics(AsyncTopics topics) {
+        asyncTopics = topics;
     }
 
     /** Requests a controlled shutdown in all further heartbeats. */

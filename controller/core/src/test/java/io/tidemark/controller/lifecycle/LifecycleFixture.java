@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.active.ControllerFixture;
+import io.tidemark.controller.active.ControllerLimits;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.ArrayList;
@@ -24,18 +25,21 @@ final class LifecycleFixture {
     static final Uuid TOPIC = new Uuid(8, 15);
     private static final long COMMIT_MS = 2;
 
-    private final ControllerFixture controllers = new ControllerFixture();
-    private final ScriptedPorts ports = new ScriptedPorts(controllers.shard);
+    private final ControllerFixture controllers;
+    private final ScriptedPorts ports;
     int starvationMs;
     private int formerController = -1;
     private long formerHeardNanos;
-    private final BrokerLifecycle lifecycle = new BrokerLifecycle(controllers.shard,
+    private final BrokerLifecycle lifecycle;
+    private int term;
+
+    LifecycleFixture(String... settings) {
+        controllers = new ControllerFixture(ControllerLimits.DEFAULT, settings);
+        ports = new ScriptedPorts(controllers.shard);
+        lifecycle = new BrokerLifecycle(controllers.shard,
             controllers.scheduler.clock(), controllers.config, controllers.controller, ports,
             node -> node == formerController ? OptionalLong.of(formerHeardNanos) : OptionalLong.empty(),
             () -> starvationMs);
-    private int term;
-
-    LifecycleFixture() {
         controllers.shard.run(() -> controllers.controller.addActivationListener(lifecycle));
         controllers.quorum.commitsAfterMs(COMMIT_MS);
         lead();

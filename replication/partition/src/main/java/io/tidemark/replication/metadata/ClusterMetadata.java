@@ -73,6 +73,18 @@ public interface ClusterMetadata {
     default void reportStaleLeader(TopicIdPartition partition, boolean isDoubted) {}
 
     /**
+     * Reports that a leader has a writer with acks 0 or 1, so that the controllers are slower to replace it.
+     *
+     * @param nowMs in milliseconds of the monotonic clock
+     */
+    default void reportAsyncWrite(TopicIdPartition partition, long nowMs) {}
+
+    /** Returns whether the controllers know of such writers, and would let this leader stay through a short outage. */
+    default boolean survivesShortOutage(TopicIdPartition partition) {
+        return false;
+    }
+
+    /**
      * Returns whether a broker is alive, in the consumer's rack, and reachable through the consumer's listener
      * (KIP-392). False where racks are not known.
      */

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * each request is answered or joins the {@link PendingProduces}. Owned by the shard; ends with the leader epoch.
  */
 final class LeaderAppends {
+    /** The time between two reports that the partition has writers with acks 0 or 1. */
+    static final int ASYNC_REPORT_INTERVAL_MS = 60_000;
+
     private final ReplicaContext context;
     private final LocalReplica local;
     private final ReplicaTraffic traffic;
@@ -35,6 +38,7 @@ final class LeaderAppends {
     private final DelayedAcks delayedAcks;
     private List<PendingProduce> appendedThisTurn = new ArrayList<>(0);
     private List<PendingProduce> spare = new ArrayList<>(0);
+    private long nextAsyncReportMs = Long.MIN_VALUE;
 
     LeaderAppends(ReplicaContext context, LocalReplica local, ReplicaTraffic traffic, IsrTracker isr,
             LeaderTiering tiering, PendingRequests pending, LeaderTimer timer) {
@@ -47,7 +51,7 @@ final class LeaderAppends {
         this.gate = pending.gate();
         this.timer = timer;
         this.refusedBatches = new RefusedFirstBatches(local);
-        this.delayedAcks = new DelayedAcks(context, isr);
+        this.delayedAcks = new DelayedAcks(context, local.id(), isr);
     }
 
     DelayedAcks delayedAcks() {
@@ -195,13 +199,22 @@ final class LeaderAppends {
     private void written(PendingProduce produce) {
         produce.request().listener().recordsDone();
         if (produce.request().acks() != ProduceRequest.ALL)
-            delayedAcks.acknowledge(produce);
+            acknowledgeUnreplicated(produce);
         else if (isr.isUnderMinIsr() && produce.isSafeToRetry())
             produce.fail(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
         else if (produce.requiredOffset() <= local.log().highWatermark())
             produce.succeed();
         else
             await(produce);
+    }
+
+    private void acknowledgeUnreplicated(PendingProduce produce) {
+        if (produce.sinceMs() >= nextAsyncReportMs && produce.request().origin() == AppendOrigin.CLIENT
+                && isr.registration().replicas().size() > 1) {
+            nextAsyncReportMs = produce.sinceMs() + ASYNC_REPORT_INTERVAL_MS;
+            context.cluster().reportAsyncWrite(local.id(), produce.sinceMs());
+        }
+        delayedAcks.acknowledge(produce);
     }
 
     private void await(PendingProduce produce) {

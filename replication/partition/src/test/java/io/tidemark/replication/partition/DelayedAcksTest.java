@@ -3,6 +3,7 @@ package io.tidemark.replication.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
+import io.tidemark.replication.request.ProduceRequest;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,13 @@ class DelayedAcksTest {
     }
 
     @Test
+    void nothingIsDelayedIfTheControllersWaitForThisLeader() {
+        it.survivesShortOutage = true;
+        cutOff(1, 2, 3);
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
     void nothingIsDelayedWithoutOtherMembers() {
         cutOff(1);
         assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
@@ -71,6 +79,19 @@ class DelayedAcksTest {
         for (int i = 0; i < it.context().limits().maxWaitingProduces(); i++)
             assertThat(it.produce(1).isWaiting()).isTrue();
         assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void writersThatDoNotWaitForReplicationAreReportedOnceAMinute() {
+        it.lead(1, 1, 2, 3);
+        it.produce(ProduceRequest.ALL);
+        assertThat(it.asyncReports).isZero();
+        it.produce(1);
+        it.produce(1);
+        assertThat(it.asyncReports).isEqualTo(1);
+        it.passMs(LeaderAppends.ASYNC_REPORT_INTERVAL_MS);
+        it.produce(0);
+        assertThat(it.asyncReports).isEqualTo(2);
     }
 
     private ProduceResults delayedWrite() {

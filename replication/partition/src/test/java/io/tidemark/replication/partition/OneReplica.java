@@ -100,6 +100,8 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     long answeredMs = Long.MAX_VALUE;
     boolean isLeaderStale;
     boolean isLedByAnother;
+    int asyncReports;
+    boolean survivesShortOutage;
 
     /** Brokers that a reassignment adds. */
     final Set<Integer> adding = new HashSet<>();
@@ -268,6 +270,16 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     @Override
     public void reportStaleLeader(TopicIdPartition partition, boolean isDoubted) {
         this.isLeaderStale = isDoubted;
+    }
+
+    @Override
+    public void reportAsyncWrite(TopicIdPartition partition, long nowMs) {
+        asyncReports++;
+    }
+
+    @Override
+    public boolean survivesShortOutage(TopicIdPartition partition) {
+        return survivesShortOutage;
     }
 
     @Override

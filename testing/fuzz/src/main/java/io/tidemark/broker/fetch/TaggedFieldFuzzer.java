@@ -2,13 +2,18 @@ package io.tidemark.broker.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.metadata.record.AsyncTopics;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -18,7 +23,7 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /** Our tagged fields of fetches and heartbeats: any content is read within its bounds, and a consumer's is ignored. */
 public final class TaggedFieldFuzzer implements FuzzTarget {
-    private static final int FIRST_TAG = 10_000;
+    private static final int FIRST_TAG = 9_999;
 
     @Override
     public List<byte[]> validInputs() {
@@ -30,7 +35,9 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
         report.addTopicsBuilder().setName("orders").addPartitions(3);
         BrokerHeartbeatRequestData heartbeat = new BrokerHeartbeatRequestData();
         StallFields.add(heartbeat, report.build());
-        return Stream.of(fetch, partition, heartbeat).map(each -> each.unknownTaggedFields().getFirst())
+        BrokerHeartbeatRequestData withTopics = new BrokerHeartbeatRequestData();
+        AsyncTopicsField.add(withTopics, AsyncTopics.newBuilder().addIds(UuidValues.of(Uuid.ONE_UUID)).build());
+        return Stream.of(fetch, partition, heartbeat, withTopics).map(each -> each.unknownTaggedFields().getFirst())
                 .map(field -> FuzzInput.of(field.tag() - FIRST_TAG, field.data())).toList();
     }
 
@@ -38,7 +45,7 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
     public boolean accepts(byte[] input) {
         FuzzInput in = new FuzzInput(input);
         RawTaggedField field = new RawTaggedField(FIRST_TAG + in.index(256), in.rest());
-        return isPipelining(field) || isStallReport(field)
+        return isPipelining(field) || isStallReport(field) || isAsyncTopics(field)
                 || ShardHints.of(with(field, new FetchResponseData.PartitionData())) != ShardHints.NONE;
     }
 
@@ -63,6 +70,12 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
         StallFields.add(again, report);
         assertThat(StallFields.read(again)).isEqualTo(report);
         return true;
+    }
+
+    private static boolean isAsyncTopics(RawTaggedField field) {
+        Optional<AsyncTopics> topics = AsyncTopicsField.read(with(field, new BrokerHeartbeatRequestData()));
+        topics.ifPresent(each -> assertThat(each.getUnknownFields().asMap()).isEmpty());
+        return topics.isPresent();
     }
 
     private static <T extends Message> T with(RawTaggedField field, T message) {

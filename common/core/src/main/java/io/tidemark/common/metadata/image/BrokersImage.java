@@ -1,6 +1,7 @@
 package io.tidemark.common.metadata.image;
 
 import com.google.protobuf.UnknownFieldSet;
+import io.tidemark.common.metadata.record.BrokerAsyncTopicsChanged;
 import io.tidemark.common.metadata.record.BrokerFenced;
 import io.tidemark.common.metadata.record.BrokerInControlledShutdown;
 import io.tidemark.common.metadata.record.BrokerLogDirectoriesChanged;
@@ -77,6 +78,12 @@ public record BrokersImage(TreePMap<Integer, BrokerImage> byId, long lastEpoch) 
                 "changed its log directories");
         return changed(broker.registration().toBuilder().clearLogDirectories()
                 .addAllLogDirectories(event.getLogDirectoriesList()), event.getUnknownFields());
+    }
+
+    BrokersImage asyncTopicsChanged(BrokerAsyncTopicsChanged event) {
+        BrokerImage broker = require(event.getBrokerId(), event.getBrokerEpoch(), "changed its async topics");
+        return changed(broker.registration().toBuilder().setAsyncTopics(event.getAsyncTopics()),
+                event.getUnknownFields());
     }
 
     BrokersImage unregistered(BrokerUnregistered event) {

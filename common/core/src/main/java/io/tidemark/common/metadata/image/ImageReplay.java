@@ -3,6 +3,7 @@ package io.tidemark.common.metadata.image;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.AclRemoved;
 import io.tidemark.common.metadata.record.BackupChanged;
+import io.tidemark.common.metadata.record.BrokerAsyncTopicsChanged;
 import io.tidemark.common.metadata.record.BrokerFenced;
 import io.tidemark.common.metadata.record.BrokerInControlledShutdown;
 import io.tidemark.common.metadata.record.BrokerLogDirectoriesChanged;
@@ -154,6 +155,7 @@ public final class ImageReplay {
             case BROKER_UNFENCED -> unfenced(record.getBrokerUnfenced());
             case BROKER_IN_CONTROLLED_SHUTDOWN -> stopping(record.getBrokerInControlledShutdown());
             case BROKER_LOG_DIRECTORIES_CHANGED -> directories(record.getBrokerLogDirectoriesChanged());
+            case BROKER_ASYNC_TOPICS_CHANGED -> asyncTopics(record.getBrokerAsyncTopicsChanged());
             case BROKER_UNREGISTERED -> unregistered(record.getBrokerUnregistered());
             case CONFIG_CHANGED -> config(record, record.getConfigChanged());
             case CLIENT_QUOTA_CHANGED -> quota(record.getClientQuotaChanged());
@@ -200,6 +202,10 @@ public final class ImageReplay {
 
     private void directories(BrokerLogDirectoriesChanged event) {
         broker(event.getBrokerId(), brokers.logDirectoriesChanged(event));
+    }
+
+    private void asyncTopics(BrokerAsyncTopicsChanged event) {
+        broker(event.getBrokerId(), brokers.asyncTopicsChanged(event));
     }
 
     private void unregistered(BrokerUnregistered event) {

@@ -26,6 +26,9 @@ public final class KnownFeatures {
     /** The level of {@link #METADATA_VERSION} from which deleted topics are kept until they are purged. */
     public static final int WITH_DELETED_TOPICS = 4;
 
+    /** The level of {@link #METADATA_VERSION} from which brokers report the topics that get writes with acks 0 or 1. */
+    public static final int WITH_ASYNC_TOPICS = 4;
+
     /**
      * The feature that determines how clients end transactions (KIP-890); from level 2 on each ends with a new producer
      * epoch.

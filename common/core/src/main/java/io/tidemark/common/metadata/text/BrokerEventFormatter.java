@@ -2,6 +2,7 @@ package io.tidemark.common.metadata.text;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.BrokerAsyncTopicsChanged;
 import io.tidemark.common.metadata.record.BrokerLogDirectoriesChanged;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.UuidValues;
@@ -37,6 +38,13 @@ final class BrokerEventFormatter {
                 .collect(Collectors.joining(", "));
         return format(event.getBrokerId(), event.getBrokerEpoch(),
                 "has the log directories " + (left.isEmpty() ? "(none)" : left) + " online");
+    }
+
+    static String asyncTopics(BrokerAsyncTopicsChanged event) {
+        String ids = event.getAsyncTopics().getIdsList().stream().map(UuidValues::toUuid).map(Uuid::toString)
+                .collect(Collectors.joining(", "));
+        return format(event.getBrokerId(), event.getBrokerEpoch(), "has writers with acks 0 or 1 for the topics "
+                + (event.getAsyncTopics().getAll() ? "(all)" : ids.isEmpty() ? "(none)" : ids));
     }
 
     static String format(int id, long epoch, String what) {

@@ -44,7 +44,7 @@ public final class EventFormatter {
                     VOTER_ADDED, VOTER_REMOVED, EVENT_NOT_SET ->
                 ofCluster(record, before);
             case BROKER_REGISTERED, BROKER_FENCED, BROKER_UNFENCED, BROKER_IN_CONTROLLED_SHUTDOWN,
-                    BROKER_UNREGISTERED, BROKER_LOG_DIRECTORIES_CHANGED ->
+                    BROKER_UNREGISTERED, BROKER_LOG_DIRECTORIES_CHANGED, BROKER_ASYNC_TOPICS_CHANGED ->
                 ofBroker(record, before);
             case TOPIC_CREATED -> created(record.getTopicCreated(), partitionsIn(records, index));
             case TOPIC_DELETED -> deleted(record.getTopicDeleted().getTopicId(), before);
@@ -99,6 +99,8 @@ public final class EventFormatter {
                         "began its controlled shutdown");
             case BROKER_LOG_DIRECTORIES_CHANGED ->
                 BrokerEventFormatter.logDirectories(record.getBrokerLogDirectoriesChanged());
+            case BROKER_ASYNC_TOPICS_CHANGED ->
+                BrokerEventFormatter.asyncTopics(record.getBrokerAsyncTopicsChanged());
             case BROKER_UNREGISTERED ->
                 BrokerEventFormatter.format(record.getBrokerUnregistered().getBrokerId(),
                         record.getBrokerUnregistered().getBrokerEpoch(), "was removed from the cluster");

@@ -3,6 +3,8 @@ package io.tidemark.common.metadata.image;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import io.tidemark.common.metadata.record.AsyncTopics;
+import io.tidemark.common.metadata.record.BrokerAsyncTopicsChanged;
 import io.tidemark.common.metadata.record.BrokerFenced;
 import io.tidemark.common.metadata.record.BrokerInControlledShutdown;
 import io.tidemark.common.metadata.record.BrokerLogDirectoriesChanged;
@@ -131,6 +133,12 @@ public final class Events {
         return record()
                 .setBrokerUnregistered(BrokerUnregistered.newBuilder().setBrokerId(id).setBrokerEpoch(epoch))
                 .build();
+    }
+
+    public static MetadataRecord asyncTopics(int id, long epoch, List<Uuid> topics) {
+        AsyncTopics.Builder ids = AsyncTopics.newBuilder().addAllIds(topics.stream().map(UuidValues::of).toList());
+        return record().setBrokerAsyncTopicsChanged(
+                BrokerAsyncTopicsChanged.newBuilder().setBrokerId(id).setBrokerEpoch(epoch).setAsyncTopics(ids)).build();
     }
 
     public static MetadataRecord logDirectories(int id, long epoch, List<Uuid> online) {

@@ -23,6 +23,7 @@ class SchemaTest {
             13 broker_in_controlled_shutdown
             14 broker_unregistered
             15 broker_log_directories_changed
+            16 broker_async_topics_changed
             20 topic_created
             21 topic_deleted
             22 partition_created
@@ -73,7 +74,7 @@ class SchemaTest {
         agree(BrokerRegistered.getDescriptor(),
                 List.of(BrokerFenced.getDescriptor(), BrokerUnfenced.getDescriptor(),
                         BrokerInControlledShutdown.getDescriptor(), BrokerUnregistered.getDescriptor(),
-                        BrokerLogDirectoriesChanged.getDescriptor()));
+                        BrokerLogDirectoriesChanged.getDescriptor(), BrokerAsyncTopicsChanged.getDescriptor()));
         agree(TopicCreated.getDescriptor(), List.of(TopicDeleted.getDescriptor()));
         agree(VoterAdded.getDescriptor(), List.of(VoterRemoved.getDescriptor()));
         agree(ScramCredentialChanged.getDescriptor(), List.of(ScramCredentialRemoved.getDescriptor()));

@@ -1,0 +1,40 @@
+package io.tidemark.broker.replica;
+
+import io.tidemark.common.metadata.record.AsyncTopics;
+import io.tidemark.common.metadata.record.UuidValue;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.controller.call.AsyncTopicsField;
+import java.util.List;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * The topics for which this broker has recently accepted writes with acks 0 or 1. Beyond
+ * {@link AsyncTopicsField#MAX_TOPICS} every topic counts. Thread-safe; times are those of the monotonic clock.
+ */
+final class RecentAsyncWrites {
+    /** For how long a write counts. That covers writers with pauses, and keeps changes of the metadata rare. */
+    static final long RETENTION_MS = TimeUnit.HOURS.toMillis(1);
+
+    private final ConcurrentSkipListMap<Uuid, Long> lastWriteMs = new ConcurrentSkipListMap<>();
+    private volatile long lastOverflowMs = Long.MIN_VALUE;
+
+    void record(Uuid topicId, long nowMs) {
+        if (lastWriteMs.size() < AsyncTopicsField.MAX_TOPICS || lastWriteMs.containsKey(topicId))
+            lastWriteMs.put(topicId, nowMs);
+        else
+            lastOverflowMs = nowMs;
+    }
+
+    /** Returns the present topics, and forgets the others. */
+    AsyncTopics topics(long nowMs) {
+        long expiredMs = nowMs - RETENTION_MS;
+        lastWriteMs.values().removeIf(ms -> ms <= expiredMs);
+        List<UuidValue> ids = lastWriteMs.keySet().stream().map(UuidValues::of).toList();
+        // Several shards may have passed the bound at once.
+        return lastOverflowMs > expiredMs || ids.size() > AsyncTopicsField.MAX_TOPICS
+                ? AsyncTopics.newBuilder().setAll(true).build()
+                : AsyncTopics.newBuilder().addAllIds(ids).build();
+    }
+}

@@ -1,0 +1,139 @@
+package io.tidemark.controller.lifecycle;
+
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.record.AsyncTopics;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.controller.call.AsyncTopicsField;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A silent broker keeps the topics whose writers do not wait for replication for as long as in Kafka. */
+class DeferredFencingTest {
+    private static final Uuid CLICKS = new Uuid(47, 11);
+    private static final AsyncTopics ONLY_CLICKS = AsyncTopics.newBuilder().addIds(UuidValues.of(CLICKS)).build();
+
+    private LifecycleFixture fixture = new LifecycleFixture();
+    private List<HeartbeatingBroker> brokers = List.of();
+
+    @Test
+    void shortCutMovesOnlyTheOtherTopics() {
+        start(ONLY_CLICKS);
+        brokers.getFirst().cutOff();
+        fixture.runForMs(1_600);
+        assertThat(fixture.partition(0).leader()).isEqualTo(2);
+        fixture.runForMs(7_000);
+        brokers.getFirst().goOn();
+        fixture.runForMs(10_000);
+        assertThat(clicks(0).leaderEpoch()).isZero();
+        assertThat(fixture.partition(1).leader()).as("the only replica").isEqualTo(1);
+    }
+
+    @Test
+    void longCutEndsWithTheFencing() {
+        start(ONLY_CLICKS);
+        assertThat(msFromCutToFencing()).isBetween(8_750L, 9_100L);
+        assertThat(clicks(0).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void nextControllerKnowsTheTopics() {
+        start(ONLY_CLICKS);
+        brokers.getFirst().cutOff();
+        fixture.leadAfterSilenceOf(1, 500);
+        fixture.runForMs(8_000);
+        assertThat(fixture.partition(0).leader()).isEqualTo(2);
+        assertThat(clicks(0).leader()).isEqualTo(1);
+    }
+
+    @Test
+    void processThatEndsMeanwhileIsFencedAtOnce() {
+        start(ONLY_CLICKS);
+        brokers.getFirst().hang();
+        fixture.runForMs(3_000);
+        brokers.getFirst().kill();
+        assertThat(fixture.msUntilFenced(1)).isBetween(1L, 100L);
+    }
+
+    @Test
+    void readersOfOtherLeadersDoNotWaitForIt() {
+        start(ONLY_CLICKS);
+        brokers.getFirst().cutOff();
+        fixture.runForMs(1_600);
+        assertThat(clicks(1).isr().toList()).containsExactly(2, 3);
+    }
+
+    @Test
+    void anotherSilentBrokerIsNoSuccessor() {
+        start(ONLY_CLICKS);
+        brokers.get(1).cutOff();
+        fixture.runForMs(500);
+        brokers.getFirst().cutOff();
+        fixture.runForMs(1_600);
+        assertThat(fixture.partition(0).leader()).isEqualTo(3);
+        assertThat(clicks(1).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void brokerThatNoLongerLeadsSuchATopicHasItsUsualSession() {
+        start(ONLY_CLICKS);
+        brokers.getLast().cutOff();
+        assertThat(fixture.msUntilFenced(3)).isLessThan(1_600L);
+    }
+
+    @Test
+    void brokerWithTooManyTopicsToListKeepsAll() {
+        start(AsyncTopics.newBuilder().setAll(true).build());
+        brokers.getFirst().cutOff();
+        fixture.runForMs(8_000);
+        assertThat(fixture.partition(0).leader()).isEqualTo(1);
+    }
+
+    @Test
+    void configuredSessionAppliesToAllTopics() {
+        fixture = new LifecycleFixture("broker.session.timeout.ms=1500");
+        start(ONLY_CLICKS);
+        assertThat(msFromCutToFencing()).isLessThan(1_600L);
+    }
+
+    @Test
+    void repeatedAndOversizedReportsWriteNothing() {
+        start(ONLY_CLICKS);
+        long offset = fixture.endOffset();
+        brokers.getFirst().reportAsyncTopics(AsyncTopics.newBuilder()
+                .addAllIds(Collections.nCopies(AsyncTopicsField.MAX_TOPICS + 1, UuidValues.of(CLICKS))).build());
+        fixture.runForMs(2_000);
+        assertThat(fixture.endOffset()).isEqualTo(offset);
+    }
+
+    @Test
+    void earlierMetadataLevelStoresNoTopics() {
+        fixture.unfenced(1).reportAsyncTopics(ONLY_CLICKS);
+        fixture.runForMs(2_000);
+        assertThat(fixture.broker(1).hasAsyncTopics()).isFalse();
+    }
+
+    private void start(AsyncTopics topics) {
+        brokers = List.of(fixture.unfenced(1), fixture.unfenced(2), fixture.unfenced(3));
+        fixture.topic(new int[] {1, 2, 3}, new int[] {1});
+        fixture.write(List.of(Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_ASYNC_TOPICS),
+                Events.topic(CLICKS, "clicks"), Events.created(Events.partition(CLICKS, 0, 1, 2, 3)),
+                Events.created(Events.partition(CLICKS, 1, 2, 3, 1))));
+        brokers.forEach(each -> each.reportAsyncTopics(topics));
+        fixture.runForMs(500);
+    }
+
+    private long msFromCutToFencing() {
+        brokers.getFirst().cutOff();
+        return fixture.msUntilFenced(1);
+    }
+
+    private PartitionImage clicks(int index) {
+        return Objects.requireNonNull(fixture.controllers().committed().topics().partition(CLICKS, index));
+    }
+}

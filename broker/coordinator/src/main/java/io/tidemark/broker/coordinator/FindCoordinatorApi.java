@@ -7,6 +7,7 @@ import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.Listener;
 import java.util.List;
@@ -94,9 +95,12 @@ public final class FindCoordinatorApi
             return notFound(key, Errors.COORDINATOR_NOT_AVAILABLE, "");
         }
         int partition = CoordinatorRuntime.partitionOf(key, topic.partitions().size());
-        int leader = topic.partitions().get(partition).leader();
-        Optional<Listener> address = images.isLeaderStale(topic, partition) ? Optional.empty()
-                : view.endpoint(leader);
+        PartitionImage known = topic.partitions().get(partition);
+        // After three errors in a row librdkafka stops asking, and its send_offsets_to_transaction hangs.
+        int leader = images.isLeaderStale(topic, partition) || images.isIsolatedLeader(known)
+                ? view.possibleSuccessor(known, request.header().correlationId())
+                : known.leader();
+        Optional<Listener> address = view.endpoint(leader);
         return address.map(at -> new Coordinator().setKey(key).setNodeId(leader).setHost(at.getHost())
                 .setPort(at.getPort())).orElseGet(() -> notFound(key, Errors.COORDINATOR_NOT_AVAILABLE, ""));
     }

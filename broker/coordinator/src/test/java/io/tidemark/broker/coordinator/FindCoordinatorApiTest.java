@@ -10,6 +10,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -64,6 +65,19 @@ class FindCoordinatorApiTest {
                 "crew:" + TOPIC + ":", "crew::0", "::", TOPIC + ":0"))
             assertThat(find(6, invalid)).as(invalid).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(created).isEmpty();
+    }
+
+    @Test
+    void staleCoordinatorNamesAFollowerInsteadOfAnError() {
+        images.set(ClusterImage.EMPTY.replay(List.of(Events.registered(1, 10), Events.unfenced(1, 10),
+                Events.registered(2, 20), Events.unfenced(2, 20),
+                Events.topic(TOPIC, Topic.GROUP_METADATA_TOPIC_NAME),
+                Events.created(Events.partition(TOPIC, 0, 1, 2))), 6).after());
+        images.reportStaleLeader(new TopicIdPartition(TOPIC, 0, Topic.GROUP_METADATA_TOPIC_NAME), true);
+        List<Integer> found = new ArrayList<>();
+        requests.serve((short) 2, new FindCoordinatorRequestData().setKey("crew"),
+                response -> found.add(((FindCoordinatorResponseData) response).nodeId()));
+        assertThat(found).containsExactly(2);
     }
 
     @Test

@@ -5,9 +5,11 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.Listener;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The cluster's metadata as clients of one listener see it: with each broker's advertised address of that listener,
@@ -55,6 +57,19 @@ public record ClusterView(ClusterImage image, String listenerName) {
         BrokerImage broker = image.brokers().broker(partition.replicas().get(index));
         return broker != null && !broker.isFenced() && broker.listener(listenerName).isPresent()
                 && broker.isOnline(partition.directories().get(index));
+    }
+
+    /**
+     * Returns a reachable member of the ISR other than the leader, or {@link PartitionImage#NO_LEADER}. If it has not
+     * replaced a stale leader, it has newer metadata.
+     *
+     * @param attempt selects the member; it is hashed, since a client's correlation ids may grow in any fixed step
+     */
+    public int possibleSuccessor(PartitionImage partition, int attempt) {
+        List<Integer> others = reachable(partition.isr()).stream().filter(each -> each != partition.leader())
+                .toList();
+        int hash = Utils.murmur2(ByteBuffer.allocate(Integer.BYTES).putInt(attempt).array());
+        return others.isEmpty() ? PartitionImage.NO_LEADER : others.get(Math.floorMod(hash, others.size()));
     }
 
     /** Returns those of the given brokers that are reachable on this listener. */

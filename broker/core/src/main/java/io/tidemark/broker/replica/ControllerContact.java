@@ -2,8 +2,10 @@ package io.tidemark.broker.replica;
 
 import io.tidemark.common.port.Clock;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * Tracks when the controllers last received a request of this broker for certain: the time at which it sent the last
@@ -24,6 +26,12 @@ public final class ControllerContact {
     /** For each registered broker that has fetched during a long silence, when its next fetch is overdue. */
     private final Map<Integer, Long> fetchOverdueNanos = new ConcurrentHashMap<>();
 
+    /** For each registered broker that has fetched since half of the session was over, when it last did. */
+    private final Map<Integer, Long> lastFetchNanos = new ConcurrentHashMap<>();
+
+    /** The partitions led here whose clients were sent away since the last response. */
+    private final Set<TopicIdPartition> redirected = ConcurrentHashMap.newKeySet();
+
     private volatile long lastAnsweredNanos;
     private volatile boolean hasResponse;
 
@@ -43,10 +51,15 @@ public final class ControllerContact {
         lastAnsweredNanos = sentNanos;
         hasResponse = true;
         fetchOverdueNanos.clear();
+        lastFetchNanos.clear();
+        redirected.clear();
     }
 
     /** Records the fetch of a follower, which sends the next one once this has waited for {@code maxWaitMs}. */
     void onFollowerFetch(int brokerId, int maxWaitMs) {
+        if (!isSessionHalfOver())
+            return;
+        lastFetchNanos.put(brokerId, clock.monotonicNanos());
         if (isLongSilent())
             fetchOverdueNanos.merge(brokerId,
                     clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs) + expiresAfterNanos,
@@ -57,6 +70,22 @@ public final class ControllerContact {
     boolean isStillFollowedBy(int brokerId) {
         Long overdueNanos = fetchOverdueNanos.get(brokerId);
         return overdueNanos != null && clock.monotonicNanos() < overdueNanos;
+    }
+
+    /**
+     * Returns whether the session has expired, and a follower's next fetch is late by half a session.
+     *
+     * @param fetchWaitMs how long the fetch of an idle follower waits
+     */
+    boolean hasLostFollower(int brokerId, int fetchWaitMs) {
+        long lastNanos = lastFetchNanos.getOrDefault(brokerId, lastAnsweredNanos + halfSessionNanos);
+        long allowedNanos = TimeUnit.MILLISECONDS.toNanos(fetchWaitMs) + halfSessionNanos;
+        return clock.monotonicNanos() - lastNanos > allowedNanos && isSessionExpired();
+    }
+
+    /** Returns the modifiable set of partitions whose clients were sent away; each response empties it. */
+    Set<TopicIdPartition> redirected() {
+        return redirected;
     }
 
     /** Returns whether the session expired so long ago that the followers would have learned of a fencing. */

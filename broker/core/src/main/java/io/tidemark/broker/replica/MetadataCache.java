@@ -1,6 +1,7 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -92,6 +93,35 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
                 || (partition.isr().size() < 2 && partition.replicas().size() > 1);
     }
 
+    /**
+     * Returns whether this broker leads the partition, and has lost both the controllers and a member of the ISR. Fetches
+     * of any partition count, since a fetch session does not repeat an idle one.
+     */
+    public boolean isIsolatedLeader(@Nullable PartitionImage partition) {
+        if (contact == null || partition == null || partition.leader() != node.nodeId()
+                || !contact.isSessionExpired())
+            return false;
+        int fetchWaitMs = node.get(ReplicationKeys.REPLICA_FETCH_WAIT_MAX_MS);
+        return partition.isr().stream()
+                .anyMatch(each -> each != node.nodeId() && contact.hasLostFollower(each, fetchWaitMs));
+    }
+
+    private boolean isIsolatedLeaderOf(TopicIdPartition partition) {
+        return isIsolatedLeader(image.topics().partition(partition.topicId(), partition.partition()));
+    }
+
+    @Override
+    public boolean redirectIfIsolated(TopicIdPartition partition) {
+        if (contact == null || !contact.isSessionExpired() || !isIsolatedLeaderOf(partition))
+            return false;
+        contact.redirected().add(partition);
+        return true;
+    }
+
+    private Set<TopicIdPartition> redirected() {
+        return contact == null ? Set.of() : contact.redirected();
+    }
+
     /** Records for how long a shard has been stuck, and so has not applied this metadata; 0 if none is. */
     public void reportStuckShard(long ms) {
         stuckMs = ms;
@@ -124,15 +154,17 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
      * stale.
      */
     public boolean hasStaleLeaders() {
-        return !staleLeaders.isEmpty();
+        return !staleLeaders.isEmpty() || redirected().stream().anyMatch(this::isIsolatedLeaderOf);
     }
 
     /**
      * Returns whether this broker leads the partition according to this image but assumes that it has been replaced.
      */
     public boolean isLeaderStale(TopicImage topic, int partition) {
-        return !staleLeaders.isEmpty()
-                && staleLeaders.contains(new TopicIdPartition(topic.id(), partition, topic.name()));
+        if (staleLeaders.isEmpty() && redirected().isEmpty())
+            return false;
+        TopicIdPartition id = new TopicIdPartition(topic.id(), partition, topic.name());
+        return staleLeaders.contains(id) || (redirected().contains(id) && isIsolatedLeaderOf(id));
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.quota.RequestQuotas;
+import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -69,6 +70,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -137,6 +139,7 @@ public final class TestBroker implements AutoCloseable {
     /** The other brokers, which are unreachable by default. */
     public volatile Peers peers = (_, _, _, _, callback) -> callback.accept(null);
     public final OpenRequests requests = new OpenRequests();
+    private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE, 0);
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards;
     private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
@@ -178,7 +181,7 @@ public final class TestBroker implements AutoCloseable {
                 _ -> LogConfig.DEFAULT, 1), config.logDirs(),
                 SELF,
                 "cluster");
-        images = new MetadataCache(config, null);
+        images = new MetadataCache(config, contact);
         host = new ReplicaHost(
                 new ReplicaHost.Dependencies(config, shards.all(), placement, store, io, SystemClock.INSTANCE,
                         new FailingFaultHandler(), images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
@@ -300,6 +303,11 @@ public final class TestBroker implements AutoCloseable {
     /** Makes the broker suspect, or not any more, that another one has become the leader of a partition. */
     public void setLeaderStale(TopicIdPartition partition, boolean isDoubted) {
         images.reportStaleLeader(partition, isDoubted);
+    }
+
+    /** Makes the last response of the controllers a minute old. */
+    public void expireSession() {
+        contact.onResponse(SystemClock.INSTANCE.monotonicNanos() - TimeUnit.MINUTES.toNanos(1));
     }
 
     /** Sets a quota for each client id. */

@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.List;
 import java.util.Objects;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +72,47 @@ class ControllerOutageTest {
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isTrue();
         lead(Events.partition(TOPIC, 0, 1));
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isFalse();
+    }
+
+    @Test
+    void clientsAreRedirectedWhileAFollowersFetchIsOverdue() {
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        assertThat(redirectsAfter(SESSION_MS + FETCH_WAIT_MS, 2)).isFalse();
+        assertThat(redirectsAfter(1)).isTrue();
+        assertThat(redirectsAfter(0, 3)).isFalse();
+        assertThat(redirectsAfter(SESSION_MS + FETCH_WAIT_MS)).isTrue();
+        contact.onResponse(scheduler.clock().monotonicNanos());
+        assertThat(redirectsAfter(0)).isFalse();
+        assertThat(contact.redirected()).isEmpty();
+    }
+
+    @Test
+    void clientsStayWhileIdleFollowersFetch() {
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        assertThat(redirectsAfter(SESSION_MS / 2, 2, 3)).isFalse();
+        for (int i = 0; i < 5; i++) {
+            assertThat(redirectsAfter(FETCH_WAIT_MS)).isFalse();
+            assertThat(redirectsAfter(1, 2, 3)).isFalse();
+        }
+    }
+
+    @Test
+    void neitherASoleReplicaNorAFollowerRedirects() {
+        lead(Events.partition(TOPIC, 0, 1));
+        assertThat(redirectsAfter(60_000)).isFalse();
+        lead(Events.partition(TOPIC, 0, 2, 1));
+        assertThat(redirectsAfter(60_000)).isFalse();
+    }
+
+    private boolean redirectsAfter(int ms, int... fetching) {
+        scheduler.runForMs(ms, 100);
+        for (int each : fetching)
+            images.onFollowerFetch(each, FETCH_WAIT_MS);
+        boolean redirects = images.redirectIfIsolated(new TopicIdPartition(TOPIC, 0, "t"));
+        assertThat(images.hasStaleLeaders()).isEqualTo(redirects);
+        assertThat(images.isLeaderStale(Objects.requireNonNull(images.get().topics().topic(TOPIC)), 0))
+                .isEqualTo(redirects);
+        return redirects;
     }
 
     @Test

@@ -73,6 +73,15 @@ public interface ClusterMetadata {
     default void reportStaleLeader(TopicIdPartition partition, boolean isDoubted) {}
 
     /**
+     * Returns whether this broker leads the partition, but has lost the controllers and a member of the ISR. If so, it
+     * counts as a stale leader while that lasts, and the caller must refuse its request. Called for requests that wait
+     * for a coordinator instead of the followers.
+     */
+    default boolean redirectIfIsolated(TopicIdPartition partition) {
+        return false;
+    }
+
+    /**
      * Returns whether a broker is alive, in the consumer's rack, and reachable through the consumer's listener
      * (KIP-392). False where racks are not known.
      */

@@ -80,6 +80,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
             view.image().topics().names().forEach(name -> addTopic(response, view, name, request));
         else
             new NamedTopics(view, request, response).addAll();
+        LeaderReferrals.addIfDue(response, view, images, request);
         responder.respond(response);
     }
 

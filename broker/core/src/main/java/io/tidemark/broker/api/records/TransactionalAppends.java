@@ -74,17 +74,18 @@ final class TransactionalAppends {
             case PRODUCER_FENCED -> append.refuse(Errors.INVALID_PRODUCER_EPOCH, null);
             case CONCURRENT_TRANSACTIONS, NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS,
                     COORDINATOR_NOT_AVAILABLE ->
-                refuseRetriably(on, append);
+                refuseRetriably(on, append, Errors.NOT_ENOUGH_REPLICAS);
+            case NOT_LEADER_OR_FOLLOWER -> refuseRetriably(on, append, error);
             default -> append.refuse(error, null);
         }
     }
 
-    /** Refuses the batch with an error that every client retries, and that has no other meaning to it. */
-    private static void refuseRetriably(ShardReplicas on, PartitionAppend append) {
+    /** Refuses the batch with an error that every client retries. NOT_ENOUGH_REPLICAS has no other meaning to it. */
+    private static void refuseRetriably(ShardReplicas on, PartitionAppend append, Errors error) {
         if (on.shard().inShard()
                 && on.find(append
                         .openTarget()) instanceof PartitionLookup.Hosted(var partition))
             partition.recordRefused(append.openBatch());
-        append.refuse(Errors.NOT_ENOUGH_REPLICAS, null);
+        append.refuse(error, null);
     }
 }

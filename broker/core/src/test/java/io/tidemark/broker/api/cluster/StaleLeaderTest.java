@@ -3,7 +3,9 @@ package io.tidemark.broker.api.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.RawClient;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -58,6 +60,26 @@ class StaleLeaderTest {
             assertThat(partitions.get(1).leaderId()).isEqualTo(-1);
             assertThat(partitions.get(1).errorCode()).isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
         }
+    }
+
+    @Test
+    void olderClientThatKeepsAskingIsReferredToAFollower() throws Exception {
+        Uuid id = broker.topicOn("replicated", TestBroker.SELF, TestBroker.OTHER);
+        broker.setLeaderStale(new TopicIdPartition(id, 0, "replicated"), true);
+        assertThat(leadersOnOneConnection(4)).containsExactly(-1, -1, -1, TestBroker.OTHER, -1);
+        assertThat(leadersOnOneConnection(13)).containsOnly(-1);
+    }
+
+    private List<Integer> leadersOnOneConnection(int version) throws Exception {
+        List<Integer> leaders = new ArrayList<>();
+        try (RawClient client = broker.connect()) {
+            for (int i = 0; i <= LeaderReferrals.RESPONSES_PER_REFERRAL; i++) {
+                client.send(broker.frame(ApiKeys.METADATA, version, new MetadataRequestData().setTopics(null)));
+                MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, version);
+                leaders.add(response.topics().find("replicated").partitions().getFirst().leaderId());
+            }
+        }
+        return leaders;
     }
 
     @Test

@@ -71,6 +71,11 @@ final class LeaderLog implements SourceLog, PendingFetch {
         return cluster.mayLackElections();
     }
 
+    @Override
+    public boolean redirectIfIsolated() {
+        return cluster.redirectIfIsolated(partition.id());
+    }
+
     /** A replica that has fetched in this epoch knows that it does not lead; one that is fenced has lost its session. */
     @Override
     public Succession.Predecessors predecessors() {

@@ -171,6 +171,9 @@ final class SharePartition {
         Errors error = checkLeader();
         if (error != Errors.NONE)
             return TakenRecords.failed(error);
+        // The state is kept: after a failure of the whole network this broker may still lead.
+        if (log.redirectIfIsolated())
+            return TakenRecords.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer))
                 || !writer.proveLeadership())
             return null;

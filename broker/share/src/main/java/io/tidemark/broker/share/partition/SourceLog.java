@@ -38,6 +38,9 @@ interface SourceLog {
     /** Whether the controllers have been silent for so long that they may soon have elected another leader. */
     boolean mayBeReplaced();
 
+    /** Returns whether this leader is cut off from the cluster; if so, clients get no metadata that names it. */
+    boolean redirectIfIsolated();
+
     /** What the leaders of earlier epochs can still do. */
     Succession.Predecessors predecessors();
 

@@ -21,6 +21,9 @@ final class StateWriter {
     /** How often to look whether earlier leaders have stopped, while acknowledgements wait for that. */
     private static final int SUCCESSION_CHECK_MS = 10;
 
+    /** How often to check whether this leader is isolated, while acknowledgements wait. */
+    static final int ISOLATION_CHECK_MS = 250;
+
     /**
      * What the share partition does in turn.
      *
@@ -54,6 +57,7 @@ final class StateWriter {
     /** Whether the state is to be stored although nothing has changed. */
     private boolean isProofWanted;
     private boolean isConfirmScheduled;
+    private boolean isIsolationCheckScheduled;
     private boolean isEnded;
 
     /** @param stored the state that has just been read */
@@ -99,6 +103,20 @@ final class StateWriter {
     /** Calls back once no failure can undo the changes so far, or when they could not be stored. */
     void whenStored(Consumer<Errors> callback) {
         confirmations.add(records.changes(), callback);
+        scheduleIsolationCheck();
+    }
+
+    /** An isolated leader fails the acknowledgements that wait, but keeps trying to store them. */
+    private void scheduleIsolationCheck() {
+        if (isIsolationCheckScheduled || confirmations.isEmpty())
+            return;
+        isIsolationCheckScheduled = true;
+        ports.shard().schedule(ISOLATION_CHECK_MS, () -> {
+            isIsolationCheckScheduled = false;
+            if (!confirmations.isEmpty() && log.redirectIfIsolated())
+                confirmations.answerAll(Errors.NOT_LEADER_OR_FOLLOWER);
+            scheduleIsolationCheck();
+        });
     }
 
     /** Confirms what is stored, and stores what has changed. */
@@ -168,7 +186,7 @@ final class StateWriter {
     private void onStored(PendingWrite write) {
         storedChanges = write.changes();
         storedStartOffset = write.update().startOffset();
-        succession.stored(write.sentMs());
+        succession.stored(write.sentMs(), ports.nowMs());
         writeDeadLetters(write.givenUp());
         callbacks.changed().run();
         if (isProofWanted) {

@@ -32,6 +32,7 @@ final class Succession {
     private final SourceLog log;
     private final long readMs;
     private long provenMs = NEVER;
+    private long lastWriteMs;
 
     /** Whether no earlier leader gives out records any more, which then stays so. */
     private boolean isSole;
@@ -42,9 +43,15 @@ final class Succession {
         this.readMs = readMs;
     }
 
-    /** Called when a write has succeeded. */
-    void stored(long sentMs) {
-        provenMs = sentMs;
+    /**
+     * Called when a write has succeeded. Where all writes are slow, half of {@link #PROOF_MS} remains after each;
+     * otherwise nothing would ever be delivered. A write that took over twice as long as the one before gets no such
+     * time, since its response may have waited through a pause of this process.
+     */
+    void stored(long sentMs, long nowMs) {
+        long writeMs = nowMs - sentMs;
+        provenMs = writeMs <= 2 * lastWriteMs ? Math.max(sentMs, nowMs - PROOF_MS / 2) : sentMs;
+        lastWriteMs = writeMs;
     }
 
     /** Whether no successor can have seen records accepted that this leader would give out now. */

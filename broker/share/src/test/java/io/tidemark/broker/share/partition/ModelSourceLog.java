@@ -79,6 +79,7 @@ final class ModelSourceLog {
         private final int leaderEpoch;
         private Runnable listener = () -> {};
         private boolean isCutOff;
+        private boolean isIsolated;
         private boolean isReplaced;
         private boolean isClosed;
 
@@ -110,6 +111,15 @@ final class ModelSourceLog {
         @Override
         public boolean mayBeReplaced() {
             return isCutOff;
+        }
+
+        void setIsolated(boolean newIsIsolated) {
+            isIsolated = newIsIsolated;
+        }
+
+        @Override
+        public boolean redirectIfIsolated() {
+            return isIsolated;
         }
 
         @Override

@@ -38,7 +38,8 @@ class SharePartitionTest implements ShareGroupRules {
     private final ModelSourceLog log = new ModelSourceLog(shard);
     private final MemoryShareStates store = new MemoryShareStates();
     private final List<GivenUp> letters = new ArrayList<>();
-    private final SharePartition partition = new SharePartition(ID, log.elect(),
+    private final ModelSourceLog.View leader = log.elect();
+    private final SharePartition partition = new SharePartition(ID, leader,
             new SharePartition.Ports(shard, scheduler.clock(), new SeededRandomness(1), store,
                     (records, done) -> {
                         letters.add(records);
@@ -255,6 +256,41 @@ class SharePartitionTest implements ShareGroupRules {
         store.delete(ID, _ -> {});
         assertThat(acknowledge(0, 9, ACCEPT)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(isEnded).isTrue();
+    }
+
+    // ---- a leader without controllers
+
+    @Test
+    void anIsolatedLeaderSendsConsumersAwayAndKeepsWhatTheyAccepted() {
+        open(1, 10);
+        take(ALL);
+        store.failWith(Errors.COORDINATOR_NOT_AVAILABLE);
+        acknowledge(0, 4, ACCEPT);
+        List<Errors> results = new ArrayList<>();
+        run(() -> partition.acknowledge(1, List.of(new Acknowledgement(5, 9, ACCEPT)), results::add));
+        leader.setIsolated(true);
+        scheduler.runForMs(StateWriter.ISOLATION_CHECK_MS, 10_000);
+        assertThat(results).containsExactly(Errors.NOT_LEADER_OR_FOLLOWER);
+        run(() -> assertThat(partition.take(new Acquisition(1, ALL, false, ALL, true, false), 1 << 20))
+                .isEqualTo(TakenRecords.failed(Errors.NOT_LEADER_OR_FOLLOWER)));
+
+        leader.setIsolated(false);
+        store.failWith(Errors.NONE);
+        scheduler.runForMs(SharePartition.RETRY_MS, 10_000);
+        assertThat(store.state(ID).startOffset()).isEqualTo(10);
+    }
+
+    @Test
+    void steadilySlowWritesProveTheLeadershipButAPausedOneDoesNot() {
+        leader.cutOff();
+        Succession succession = new Succession(leader, 0);
+        succession.stored(0, 1_200);
+        assertThat(succession.mayDeliver(1_200)).isFalse();
+        succession.stored(1_200, 2_400);
+        assertThat(succession.mayDeliver(2_400)).isTrue();
+        assertThat(succession.mayDeliver(2_400 + Succession.PROOF_MS / 2)).isFalse();
+        succession.stored(3_000, 6_000);
+        assertThat(succession.mayDeliver(6_000)).isFalse();
     }
 
     // ---- the group's configs

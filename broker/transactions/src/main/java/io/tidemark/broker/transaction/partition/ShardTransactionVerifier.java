@@ -37,8 +37,11 @@ final class ShardTransactionVerifier {
     /** How long an unavailable coordinator is retried, in milliseconds: much longer than a failover takes. */
     static final int MAX_COORDINATOR_RETRY_MS = 5_000;
 
-    /** How long a coordinator may take to respond, in milliseconds. */
-    static final int RESPONSE_TIMEOUT_MS = 2_000;
+    /**
+     * How long a coordinator may take to respond, in milliseconds: longer than it waits for its replicas. Requests to
+     * a broker that is unreachable or fenced fail sooner.
+     */
+    static final int RESPONSE_TIMEOUT_MS = 8_000;
 
     /**
      * A pause is this fraction of the time already waited, so that many retries do not flood a coordinator that is

@@ -43,9 +43,10 @@ public final class TransactionVerifier implements TransactionVerification {
 
     private ShardReplicas.PartitionLookup find(ShardReplicas on, TopicPartition partition) {
         TopicImage topic = images.get().topics().topic(partition.topic());
-        return topic == null || !interrupted.end(on, partition)
+        TopicIdPartition id = topic == null ? null : new TopicIdPartition(topic.id(), partition);
+        return id == null || images.redirectIfIsolated(id) || !interrupted.end(on, partition)
                 ? new ShardReplicas.PartitionLookup.Unavailable(Errors.NOT_LEADER_OR_FOLLOWER)
-                : on.find(new TopicIdPartition(topic.id(), partition));
+                : on.find(id);
     }
 
     public InterruptedTransactions interrupted() {

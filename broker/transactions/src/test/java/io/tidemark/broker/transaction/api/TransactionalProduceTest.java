@@ -79,6 +79,20 @@ class TransactionalProduceTest {
     }
 
     @Test
+    void isolatedLeaderSendsTheProducerAway() throws Exception {
+        broker.topicElsewhere("__transaction_state");
+        Uuid replicated = broker.topicOn("replicated", TestBroker.SELF, TestBroker.OTHER);
+        broker.expireSession();
+        MemoryRecords records = transactional(TestTransactionCoordinator.PRODUCER, 0, 0);
+        PartitionProduceResponse refused = only(broker.sendAndReceive(ApiKeys.PRODUCE, 12,
+                produce(-1, to("replicated", replicated, part(0, records)))
+                        .setTransactionalId(TestTransactionCoordinator.ID)));
+        assertThat(error(refused)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(refused.currentLeader().leaderId()).isEqualTo(-1);
+        assertThat(broker.endOf("replicated", 0)).isZero();
+    }
+
+    @Test
     void olderProducersMustAddThePartition() throws Exception {
         broker.topic("__transaction_state", 1);
         assertThat(error(sendInTransaction(10, TestTransactionCoordinator.PRODUCER, 0, 0)))

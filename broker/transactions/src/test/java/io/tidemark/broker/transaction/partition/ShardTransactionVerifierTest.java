@@ -152,10 +152,20 @@ class ShardTransactionVerifierTest {
     }
 
     @Test
+    void aSlowCoordinatorsResponseCounts() {
+        enter("a");
+        it.passMs(6_000);
+        answer(Errors.NONE);
+        assertThat(results).containsExactly("a NONE");
+    }
+
+    @Test
     void aRequestWithoutAResponseTimesOut() {
         enter("a");
-        it.passMs(2 * ShardTransactionVerifier.RESPONSE_TIMEOUT_MS
-                + ShardTransactionVerifier.MAX_COORDINATOR_RETRY_MS / 2);
+        it.passMs(2 * ShardTransactionVerifier.RESPONSE_TIMEOUT_MS + 1);
+        assertThat(results).containsExactly("a COORDINATOR_NOT_AVAILABLE");
+        results.clear();
+        enter("a");
         assertThat(it.requests()).hasSize(2);
         answer(Errors.PRODUCER_FENCED);
         assertThat(results).as("it comes too late").isEmpty();

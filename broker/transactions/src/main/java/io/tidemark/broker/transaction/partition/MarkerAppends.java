@@ -21,8 +21,11 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
  * effect. Thread-safe.
  */
 public final class MarkerAppends {
-    /** How long a marker waits for the replicas, in milliseconds; after that the coordinator sends it again. */
-    static final int TIMEOUT_MS = 3_000;
+    /**
+     * How long a marker waits for the replicas, in milliseconds; after that the coordinator sends it again. A repeated
+     * marker waits anew, so this must outlast the slowest follower that stays in the ISR.
+     */
+    static final int TIMEOUT_MS = 12_000;
 
     private final MetadataCache images;
     private final ReplicaHost replicas;

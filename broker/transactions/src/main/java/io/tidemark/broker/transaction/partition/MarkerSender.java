@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MarkerSender implements MarkerWriter {
     /** How long a leader may take to respond, in milliseconds: longer than it waits for the replicas. */
-    static final int TIMEOUT_MS = 2 * MarkerAppends.TIMEOUT_MS;
+    static final int TIMEOUT_MS = MarkerAppends.TIMEOUT_MS + 2_500;
 
     private static final short VERSION = 2;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.replication.replica.ReplicationLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -99,5 +100,11 @@ class MarkerSenderTest {
         sender.write(END, Set.of(t(1)), results::add);
         respond(1, Errors.NONE);
         assertThat(results).containsExactly(Map.of(t(1), Errors.NETWORK_EXCEPTION));
+    }
+
+    @Test
+    void aMarkerOutlastsTheSlowestMemberOfTheIsr() {
+        assertThat(MarkerAppends.TIMEOUT_MS).isStrictlyBetween(
+                (int) ReplicationLimits.DEFAULT.replicaLagTimeMaxMs(), MarkerSender.TIMEOUT_MS);
     }
 }

@@ -19,6 +19,12 @@ public final class ControllerContact {
      */
     static final int TAKE_OVER_MS = 150;
 
+    /** The longest session that slow heartbeats lead to, in milliseconds; the controllers extend none further. */
+    static final int MAX_SLOW_SESSION_MS = 9_000;
+
+    /** One heartbeat is in flight at a time, so the last answered one was sent up to two round trips ago. */
+    private static final int ROUND_TRIPS_PER_SESSION = 3;
+
     private final Clock clock;
     private final long expiresAfterNanos;
     private final long halfSessionNanos;
@@ -33,6 +39,7 @@ public final class ControllerContact {
     private final Set<TopicIdPartition> redirected = ConcurrentHashMap.newKeySet();
 
     private volatile long lastAnsweredNanos;
+    private volatile long slowSessionNanos;
     private volatile boolean hasResponse;
 
     /** @param sessionMs the session timeout after which the controllers fence a silent broker */
@@ -48,6 +55,12 @@ public final class ControllerContact {
      * @param sentNanos when the request was sent, by the monotonic clock
      */
     public void onResponse(long sentNanos) {
+        // A slow response counts only if its heartbeat was late too, which makes the controllers extend the session.
+        long roundTripNanos = hasResponse
+                ? Math.min(clock.monotonicNanos() - sentNanos, sentNanos - lastAnsweredNanos)
+                : 0;
+        slowSessionNanos = Math.min(ROUND_TRIPS_PER_SESSION * roundTripNanos,
+                TimeUnit.MILLISECONDS.toNanos(MAX_SLOW_SESSION_MS));
         lastAnsweredNanos = sentNanos;
         hasResponse = true;
         fetchOverdueNanos.clear();
@@ -115,6 +128,7 @@ public final class ControllerContact {
 
     /** Returns whether the controllers may have fenced this broker and elected other leaders by now. */
     public boolean isSessionExpired() {
-        return hasResponse && clock.monotonicNanos() - lastAnsweredNanos > expiresAfterNanos;
+        return hasResponse
+                && clock.monotonicNanos() - lastAnsweredNanos > Math.max(expiresAfterNanos, slowSessionNanos);
     }
 }

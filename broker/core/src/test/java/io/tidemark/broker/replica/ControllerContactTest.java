@@ -13,6 +13,41 @@ class ControllerContactTest {
     private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS);
 
     @Test
+    void sessionLastsBetweenSteadilySlowHeartbeats() {
+        heartbeat(1_200);
+        heartbeat(1_200);
+        requireExpiryAfter(2_400);
+    }
+
+    @Test
+    void oneSlowResponseDoesNotExtendTheSession() {
+        heartbeat(0);
+        scheduler.runForMs(500, 100);
+        heartbeat(2_000);
+        assertThat(contact.isSessionExpired()).isTrue();
+    }
+
+    @Test
+    void extensionOfTheSessionIsBounded() {
+        heartbeat(5_000);
+        heartbeat(5_000);
+        requireExpiryAfter(ControllerContact.MAX_SLOW_SESSION_MS - 5_000);
+    }
+
+    private void heartbeat(int roundTripMs) {
+        long sentNanos = scheduler.clock().monotonicNanos();
+        scheduler.runForMs(roundTripMs, 100);
+        contact.onResponse(sentNanos);
+    }
+
+    private void requireExpiryAfter(int ms) {
+        scheduler.runForMs(ms, 100);
+        assertThat(contact.isSessionExpired()).isFalse();
+        scheduler.runForMs(1, 100);
+        assertThat(contact.isSessionExpired()).isTrue();
+    }
+
+    @Test
     void sessionExpiresAfterTheTimeoutAndTheTimeForAnElection() {
         long sentNanos = scheduler.clock().monotonicNanos();
         scheduler.runForMs(400, 100);

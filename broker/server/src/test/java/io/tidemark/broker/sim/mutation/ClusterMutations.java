@@ -126,7 +126,7 @@ public final class ClusterMutations {
                     SeedRunner.OfTransactions.class, 1, TRANSACTIONS + "TransactionCompletion",
                     "step.newest().open().keySet().forEach(id -> sendMarkers(id, step));", ""),
             new Mutation("a write is verified by a response from before the end of its transaction",
-                    SeedRunner.OfTransactions.class, 396,
+                    SeedRunner.OfTransactions.class, 557,
                     "io.tidemark.broker.transaction.partition.ShardTransactionVerifier",
                     "if (pending.isOvertaken || pending.leaderEpoch", "if (pending.leaderEpoch"),
             new Mutation("a late EndTxn ends the next transaction", SeedRunner.OfTransactions.class, 8,

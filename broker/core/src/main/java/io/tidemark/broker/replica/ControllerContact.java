@@ -126,6 +126,11 @@ public final class ControllerContact {
         return hasResponse && clock.monotonicNanos() - lastAnsweredNanos > halfSessionNanos;
     }
 
+    /** As {@link #silentMs}, but 0 as long as steadily slow heartbeats explain the silence. */
+    long unexplainedSilenceMs() {
+        return hasResponse && clock.monotonicNanos() - lastAnsweredNanos <= slowSessionNanos ? 0 : silentMs();
+    }
+
     /** Returns whether the controllers may have fenced this broker and elected other leaders by now. */
     public boolean isSessionExpired() {
         return hasResponse

@@ -135,9 +135,9 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
         return stuckMs;
     }
 
-    /** Returns for how many milliseconds the controllers have not answered; -1 if they never did. */
+    /** Returns for how many milliseconds the controllers have not answered; 0 if they are only distant, -1 if they never did. */
     public long controllerSilentMs() {
-        return contact == null ? -1 : contact.silentMs();
+        return contact == null ? -1 : contact.unexplainedSilenceMs();
     }
 
     @Override

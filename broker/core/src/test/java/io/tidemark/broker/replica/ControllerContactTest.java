@@ -20,6 +20,16 @@ class ControllerContactTest {
     }
 
     @Test
+    void distanceIsNoSilence() {
+        heartbeat(1_200);
+        heartbeat(1_200);
+        scheduler.runForMs(2_400, 100);
+        assertThat(contact.unexplainedSilenceMs()).isZero();
+        scheduler.runForMs(1, 100);
+        assertThat(contact.unexplainedSilenceMs()).isEqualTo(3_601);
+    }
+
+    @Test
     void oneSlowResponseDoesNotExtendTheSession() {
         heartbeat(0);
         scheduler.runForMs(500, 100);

@@ -4,7 +4,12 @@ import io.tidemark.replication.log.DirtyPart;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.throttle.CleanerConfig;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+
 
 /**
  * Compacts the logs of one shard, one at a time and the dirtiest first, within the limits that all shards of the node
@@ -12,16 +17,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardCleaner {
     /**
-     * How long it waits, in milliseconds, after a compaction or when the limit is reached, so that other shards get
+     * How long it waits, in milliseconds, after a turn or when the limit is reached, so that other shards get
      * their turn.
      */
     static final long AGAIN_MS = 200;
 
+    /** While more logs than this are due, a turn continues with the next one. Pauses delay fewer ones only briefly. */
+    private static final int FEW_LOGS = 10;
+
+    /** A turn begins no further compaction after this many milliseconds. */
+    private static final long TURN_MS = 1_000;
+
+    private record DueLog(Partition partition, boolean isOverdue, double dirtyRatio) {}
+
+    private static final Comparator<DueLog> MOST_URGENT_FIRST = Comparator.comparing(DueLog::isOverdue)
+            .thenComparingDouble(DueLog::dirtyRatio).reversed();
+
     private final ReplicaContext context;
     private final ShardPartitions partitions;
     private final CleanerConfig config;
-    private @Nullable Partition dirtiest;
-    private @Nullable DirtyPart dirt;
     private boolean stopped;
 
     ShardCleaner(ReplicaContext context, ShardPartitions partitions, CleanerConfig config) {
@@ -45,37 +59,33 @@ final class ShardCleaner {
     private void check() {
         if (stopped)
             return;
-        dirtiest = null;
-        dirt = null;
-        partitions.sweep(this::compare, this::clean);
+        List<DueLog> due = new ArrayList<>();
+        partitions.sweep(partition -> {
+            DirtyPart found = partition.cleaning().dirtyPart();
+            if (found != null)
+                due.add(new DueLog(partition, found.isOverdue(), found.ratio()));
+        }, () -> {
+            due.sort(MOST_URGENT_FIRST);
+            clean(new ArrayDeque<>(due), context.nowMs() + TURN_MS);
+        });
     }
 
-    private void compare(Partition partition) {
-        DirtyPart found = partition.cleaning().dirtyPart();
-        if (found == null || (dirt != null && !isBefore(found, dirt)))
-            return;
-        dirtiest = partition;
-        dirt = found;
-    }
-
-    private static boolean isBefore(DirtyPart one, DirtyPart other) {
-        return one.isOverdue() == other.isOverdue() ? one.ratio() > other.ratio() : one.isOverdue();
-    }
-
-    private void clean() {
-        Partition found = dirtiest;
-        dirtiest = null;
+    private void clean(Queue<DueLog> due, long turnEndMs) {
         if (stopped)
             return;
-        if (found == null)
+        DueLog next = due.poll();
+        if (next == null)
             scheduleCheck(Math.max(AGAIN_MS, config.backoffMs().getAsLong()));
         else if (!config.threads().tryAcquire())
             scheduleCheck(AGAIN_MS);
         else
-            found.cleaning().begin(config, () -> {
+            next.partition().cleaning().begin(config, () -> {
                 config.threads().release();
-                found.applyRetention(); // it had to wait
-                scheduleCheck(AGAIN_MS);
+                next.partition().applyRetention(); // it had to wait
+                if (due.size() > FEW_LOGS && context.nowMs() < turnEndMs)
+                    context.shard().execute(() -> clean(due, turnEndMs));
+                else
+                    scheduleCheck(AGAIN_MS);
             });
     }
 }

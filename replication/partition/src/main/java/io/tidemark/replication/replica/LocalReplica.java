@@ -31,6 +31,7 @@ public final class LocalReplica {
     private final ReplicaRepair repair;
     private final Runnable onFlushed;
     private final DiskShare diskShare;
+    private final DeletionQueue deletions;
     private final Runnable wakeReaders;
     private PartitionLog log;
     private LogDirectory directory;
@@ -63,6 +64,7 @@ public final class LocalReplica {
         this.log = log;
         this.directory = directory;
         this.diskShare = new DiskShare(context.clock(), this::writes);
+        this.deletions = new DeletionQueue(context);
         this.flushes = flushesOf(log);
         this.minInsyncReplicas = minInsyncReplicas;
     }
@@ -185,6 +187,10 @@ public final class LocalReplica {
     /** Returns how the disk under its log keeps up with the writers. */
     public DirectoryWrites writes() {
         return directory.writes();
+    }
+
+    DeletionQueue deletions() {
+        return deletions;
     }
 
     public DiskShare diskShare() {

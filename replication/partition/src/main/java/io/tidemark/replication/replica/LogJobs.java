@@ -75,7 +75,7 @@ public final class LogJobs {
         this.cleaning = new ReplicaCleaning(context, local, this::mayClean, onFailure);
         this.scrubbing = new ReplicaScrubbing(context, local, onFailure);
         LogRepairing repairing = new LogRepairing();
-        this.pausable = List.of(cleaning, scrubbing, repairing, moving);
+        this.pausable = List.of(cleaning, scrubbing, repairing, moving, local.deletions());
         local.repair().begin(repairing);
     }
 
@@ -100,7 +100,7 @@ public final class LogJobs {
     /** Returns whether no job has begun or waits to be repeated. */
     public boolean isIdle() {
         return !isLogHeld() && !cleaning.isRunning() && !scrubbing.isRunning() && moving.isIdle()
-                && local.repair().isIdle();
+                && local.repair().isIdle() && local.deletions().isIdle();
     }
 
     /** Repairs a damage, and reports the outcome of the next attempt. */

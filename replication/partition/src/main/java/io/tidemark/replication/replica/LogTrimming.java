@@ -5,6 +5,7 @@ import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
 import io.tidemark.replication.space.Room;
+import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -111,12 +112,12 @@ public final class LogTrimming {
             return;
         PartitionLog log = local.log();
         long delayMs = local.room() == Room.FOR_ALL ? log.config().fileDeleteDelayMs() : 0;
-        onIo(log, deletion::mark,
-                () -> context.shard().schedule(delayMs, () -> onIo(log, deletion::remove, () -> {})));
+        Runnable remove = () -> context.onIo(deletion::remove, unlessFailed(log, () -> {}));
+        local.deletions().add(deletion, unlessFailed(log, () -> context.shard().schedule(delayMs, remove)));
     }
 
-    private void onIo(PartitionLog log, JobContext.BlockingWork work, Runnable then) {
-        context.onIo(work, failure -> {
+    private Consumer<@Nullable IOException> unlessFailed(PartitionLog log, Runnable then) {
+        return failure -> {
             if (failure == null) {
                 then.run();
                 return;
@@ -124,7 +125,7 @@ public final class LogTrimming {
             LogOfflineException offline = log.flushFailed(failure);
             if (log.equals(local.log())) // else the replica has moved to another directory meanwhile
                 onFailure.accept(offline);
-        });
+        };
     }
 
     // ---- the log start offset

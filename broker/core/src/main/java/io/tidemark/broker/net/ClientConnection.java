@@ -80,6 +80,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private boolean isBroker;
     private volatile Phase phase = Phase.OPEN;
     private Flow flow = Flow.READING;
+    private boolean isResumeScheduled;
     /** The number of {@link #hold holds} that have not ended. */
     private int holds;
 
@@ -318,6 +319,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Resumes or pauses reading, depending on pending requests, unsent responses and free memory. */
     void regulate() {
+        isResumeScheduled = false;
         if (isClosed() || flow == Flow.PROCESSING || shard.isMoving())
             return;
         if (isSocketClosed() || (flow == Flow.PAUSED && canTakeMore()))
@@ -343,9 +345,19 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         }
     }
 
+    /**
+     * Resumes a paused connection in a later task. The caller may be a partition in the middle of a write or of a change
+     * of its role, which the next request must not enter.
+     */
     void onRequestComplete() {
-        if (flow != Flow.READING || isSocketClosed())
-            regulate();
+        if (isResumeScheduled || flow == Flow.PROCESSING || isClosed() || isReading())
+            return;
+        isResumeScheduled = true;
+        regulateSoon();
+    }
+
+    private boolean isReading() {
+        return flow == Flow.READING && !isSocketClosed();
     }
 
     @Override
@@ -364,7 +376,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
             return;
         mute.extendTo(ms, isLifted);
         activity.onThrottled();
-        regulate();
+        if (isReading())
+            regulate();
     }
 
     /**

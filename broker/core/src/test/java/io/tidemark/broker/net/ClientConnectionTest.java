@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -145,6 +146,24 @@ class ClientConnectionTest {
                 respond(network.request(i));
                 assertThat(client.receiveCorrelationId()).isEqualTo(i);
             }
+        }
+    }
+
+    @Test
+    void pausedConnectionHandlesNoRequestWithinAResponse() throws Exception {
+        try (TestNetwork network = new TestNetwork(LIMITS, MANY, 1, new SimulatedClock());
+                RawClient client = network.client()) {
+            ByteArrayOutputStream frames = new ByteArrayOutputStream();
+            for (int i = 0; i <= NetLimits.MAX_UNANSWERED; i++)
+                frames.writeBytes(metadata(i));
+            client.send(frames.toByteArray());
+            network.request(NetLimits.MAX_UNANSWERED - 1);
+            int handled = CompletableFuture.supplyAsync(() -> {
+                respond(network.requests.getFirst());
+                return network.requests.size();
+            }, network.shard(0)).get();
+            assertThat(handled).isEqualTo(NetLimits.MAX_UNANSWERED);
+            network.request(NetLimits.MAX_UNANSWERED);
         }
     }
 

@@ -48,6 +48,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private final LeaderTiering tiering;
     private final LeaderTimer timer;
     private final LeaderAppends appends;
+    /** Whether it is ending. A writer that gets its response meanwhile may append again at once. */
+    private boolean isEnding;
 
     /**
      * @param pending may hold requests that wait since an earlier epoch in which this broker led
@@ -86,6 +88,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Stops leading, after writing what was appended in this turn. Pending requests are kept for the next role. */
     void end() {
+        isEnding = true;
         // Written before the proposal is dropped: replicas that it may have added to the ISR still count here.
         if (!local.log().isOffline())
             endTurn();
@@ -205,7 +208,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     // ---- appending
 
     void append(ProduceRequest request) {
-        Errors error = check(request.leaderEpoch(), true);
+        Errors error = isEnding ? Errors.NOT_LEADER_OR_FOLLOWER : check(request.leaderEpoch(), true);
         if (error == Errors.NONE)
             appends.append(request);
         else

@@ -187,8 +187,10 @@ final class LeaderAppends {
         if (appendedThisTurn.isEmpty() || local.writes().isBlocked())
             return;
         // The shard may have been stuck, in this write or before it, while the metadata that ends this epoch was queued.
-        if (context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch()))
+        if (context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch())) {
             refuseUnwritten();
+            return;
+        }
         List<PendingProduce> written = appendedThisTurn;
         appendedThisTurn = spare;
         for (int i = 0; i < written.size(); i++) written(written.get(i));

@@ -1,0 +1,53 @@
+package io.tidemark.replication.partition;
+
+import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.request.ProduceRequest;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A writer may append its next batch from within the response to the last one, also while the leader ends. */
+class ReentrantAppendsTest {
+    private static final int WRITES = 3;
+
+    private final OneReplica it = new OneReplica();
+    private final List<Errors> responses = new ArrayList<>();
+
+    @Test
+    void replacedLeaderAcknowledgesNothing() {
+        it.lead(1, 1, 2, 3);
+        it.isLedByAnother = true;
+        it.run(this::write);
+        assertThat(responses).hasSize(WRITES).containsOnly(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {OneReplica.SELF, 2})
+    void endingLeaderAnswersEveryWriteAndLeavesNoneInTheLog(int nextLeader) {
+        it.lead(1, 1, 2, 3);
+        it.run(() -> {
+            write();
+            it.partition.assign(
+                    new PartitionRegistration(nextLeader, 2, 2, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3)));
+        });
+        assertThat(it.log.nextOffset()).isEqualTo(1);
+        assertThat(responses).containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER,
+                Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    private void write() {
+        it.partition.append(new ProduceRequest(Batches.of(it.scheduler.clock().wallMs(), new byte[10]),
+                AppendOrigin.CLIENT, 1, 1_000, ProduceRequest.ANY_EPOCH, result -> {
+                    responses.add(result.error());
+                    if (responses.size() < WRITES)
+                        write();
+                }));
+    }
+}

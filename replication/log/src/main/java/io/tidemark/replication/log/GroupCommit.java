@@ -101,7 +101,15 @@ public final class GroupCommit {
     public void flush() {
         if (running || whenStopped != null || log.isOffline())
             return;
-        LogFlush flush = log.flushing().prepare();
+        try {
+            submit(log.flushing().prepare());
+        } catch (LogOfflineException failed) {
+            // Timers and completed flushes also get here, and have no caller that could handle it.
+            shard.execute(onFailed);
+        }
+    }
+
+    private void submit(LogFlush flush) {
         running = true;
         try {
             io.execute(() -> run(flush));

@@ -91,6 +91,22 @@ class GroupCommitTest {
     }
 
     @Test
+    void aFailedWriteOfStagedBatchesIsReportedAsAFailedFlush() throws IOException {
+        PartitionLog log = open(Flushing.ALWAYS);
+        GroupCommit commits = commits(log);
+        append(log, commits);
+        run();
+        poolIsFull = true;
+        append(log, commits);
+        log.append(Batches.of(1, new byte[10]), 0, AppendOrigin.CLIENT);
+        disk.faults().failNext(DiskOperation.WRITE, DIRECTORY);
+        later.remove().run();
+        assertThat(flushed).containsExactly(1L);
+        assertThat(failures).isEqualTo(1);
+        assertThat(log.isOffline()).isTrue();
+    }
+
+    @Test
     void byDefaultOnlyRolledSegmentsAreFlushed() throws IOException {
         PartitionLog log = open(Flushing.NEVER);
         GroupCommit commits = commits(log);

@@ -66,6 +66,9 @@ final class ConnectionMemory {
     private long slowUntilMs = Long.MIN_VALUE;
     private boolean isWriter;
 
+    /** As of the last reserved frame, so that only the release of a frame can end a pause. */
+    private boolean isMemoryScarce;
+
     /** Whether the next frame may still be demoted. Until then it is checked for its pace, and later for stalls. */
     private boolean isPresumedFast;
     private Shard.@Nullable Timer check;
@@ -116,7 +119,8 @@ final class ConnectionMemory {
     }
 
     private boolean isFull() {
-        return keptBytes >= NetLimits.MAX_UNWRITTEN_BYTES;
+        return keptBytes >= (isMemoryScarce ? NetLimits.MAX_UNWRITTEN_BYTES_IF_SCARCE
+                : NetLimits.MAX_UNWRITTEN_BYTES);
     }
 
     /** Returns whether the next frame has a reservation, or waits for it. */
@@ -133,6 +137,7 @@ final class ConnectionMemory {
     ReceivedFrame take(ByteBuf frame) {
         ReceivedFrame taken = new ReceivedFrame(frame, next);
         if (next != null) {
+            isMemoryScarce = next.isMemoryScarce();
             next.setStalled(false);
             if (!isPresumedFast && check != null) {
                 check.cancel();

@@ -25,6 +25,9 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
      */
     static final int MAX_UNWRITTEN_BYTES = 1 << 20;
 
+    /** The same while half of their memory is in use, so that the rest stays free for connections without a backlog. */
+    static final int MAX_UNWRITTEN_BYTES_IF_SCARCE = 64 << 10;
+
     /**
      * How long one connection may occupy its shard before other connections are served. Longer than the pipelined
      * requests of a busy producer take, since their records are appended in one write. Without this limit, 1,000

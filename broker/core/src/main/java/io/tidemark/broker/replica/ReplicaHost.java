@@ -24,6 +24,7 @@ import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.isr.FollowerDistances;
 import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.Mirroring;
@@ -101,6 +102,7 @@ public final class ReplicaHost {
     private final PreferredDirectories preferred;
     private final ReplicationThrottles throttles;
     private final SlowBrokers slowBrokers;
+    private final FollowerDistances distances = new FollowerDistances();
     private final AtomicBoolean isCheckpointing = new AtomicBoolean();
     /** Most topics have equal configs, and share one object. */
     private LogConfig lastLogConfig = LogConfig.DEFAULT;
@@ -167,7 +169,7 @@ public final class ReplicaHost {
                         new AlterPartitionSender(shard, brokerId, dependencies.cache()::ownBrokerEpoch,
                                 dependencies.proposals()),
                         dependencies.cache(), dependencies.fetches().apply(index), limits(), throttles)
-                        .with(slowBrokers)
+                        .with(slowBrokers, distances)
                         .with(dependencies.repairs().apply(index), dependencies.damages()),
                 index);
         return new ShardReplicas(dependencies.store(), queues, context,

@@ -203,6 +203,24 @@ class ClientMemoryLimitTest {
     }
 
     @Test
+    void connectionWithABacklogLeavesScarceMemoryToOthers() throws Exception {
+        // The first frame takes a little more than half of the memory for small writes.
+        int bytes = NetLimits.MAX_UNWRITTEN_BYTES_IF_SCARCE;
+        NetLimits limits = new NetLimits(2 << 20, 16L * bytes, 0, 60_000, 30_000);
+        try (TestNetwork network = new TestNetwork(limits, MANY); RawClient client = network.client()) {
+            client.send(produce(1, bytes));
+            client.send(produce(2, 10));
+            network.request(0);
+            assertThat(client.staysSilentFor(200)).isTrue();
+            assertThat(network.requests).hasSize(1);
+
+            network.request(0).responder().releaseFrame();
+            network.request(1).responder().respondNothing();
+            network.request(0).responder().respondNothing();
+        }
+    }
+
+    @Test
     void heartbeatsAndBrokersDoNotWaitForTheUnreadResponsesOfOthers() throws Exception {
         try (TestNetwork network = new TestNetwork(LIMITS, MANY);
                 RawClient broker = network.client();

@@ -1,20 +1,42 @@
 package io.tidemark.replication.flow;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes that a partition holds back, oldest first, and their statistics. The broker's memory for requests bounds
- * their number. Owned by the shard.
+ * The writes that a partition holds back, and their statistics. Each connection's writes keep their order, and
+ * connections take turns by self-clocked fair queueing. The broker's memory for requests bounds their number. Owned by
+ * the shard.
  */
 final class HeldWrites {
     /** For how long after the last held write the partition is still reported as holding writers back. */
     static final long ACTIVE_MS = 5_000;
 
-    private final ArrayDeque<IncomingWrite> writes = new ArrayDeque<>(0);
+    /** A larger batch counts as this many bytes, so that it does not wait for a megabyte of every other connection. */
+    static final int MAX_COST_BYTES = 64 << 10;
+
+    /** A connection is light if another one has this many times its bytes in the queue. */
+    private static final int LIGHT_FACTOR = 4;
+
+    private record QueuedWrite(IncomingWrite write, long finishTag, long arrival) {}
+
+    private static final Comparator<QueuedWrite> IN_TURN = Comparator.comparingLong(QueuedWrite::finishTag)
+            .thenComparingLong(QueuedWrite::arrival);
+
+    private final NavigableSet<QueuedWrite> writes = new TreeSet<>(IN_TURN);
+
+    /** The finish tag of each waiting connection's last write. */
+    private final Map<Object, Long> lastTags = new HashMap<>();
+    private long releasedTag;
+    private long arrivals;
     private long heldMs;
     private long countedMs;
     private long activeUntilMs = Long.MIN_VALUE;
@@ -29,7 +51,27 @@ final class HeldWrites {
 
     @Nullable
     IncomingWrite first() {
-        return writes.peekFirst();
+        return writes.isEmpty() ? null : writes.first().write();
+    }
+
+    boolean hasWriteOf(Object connection) {
+        return lastTags.containsKey(connection);
+    }
+
+    /** Returns the waiting bytes of each light connection that uses acks=all, in the order of their turns. */
+    Map<Object, Long> lightBacklogs() {
+        Map<Object, Long> backlogs = new LinkedHashMap<>();
+        long largest = 0;
+        for (QueuedWrite each : writes)
+            largest = Math.max(largest,
+                    backlogs.merge(each.write().connection(), (long) each.write().bytes(), Long::sum));
+        for (QueuedWrite each : writes) {
+            if (!each.write().awaitsReplication())
+                backlogs.remove(each.write().connection());
+        }
+        long lightBytes = largest / LIGHT_FACTOR;
+        backlogs.values().removeIf(bytes -> bytes > lightBytes);
+        return backlogs;
     }
 
     void add(IncomingWrite write, long nowMs) {
@@ -37,18 +79,27 @@ final class HeldWrites {
         if (nowMs >= activeUntilMs)
             leadBytes = 0;
         vote(write.writer(), write.bytes());
-        writes.add(write);
+        long tag = lastTags.getOrDefault(write.connection(), releasedTag)
+                + Math.clamp(write.bytes(), 1, MAX_COST_BYTES);
+        lastTags.put(write.connection(), tag);
+        writes.add(new QueuedWrite(write, tag, arrivals++));
     }
 
     IncomingWrite removeFirst(long nowMs) {
         countTime(nowMs);
-        return writes.removeFirst();
+        QueuedWrite first = writes.removeFirst();
+        releasedTag = first.finishTag();
+        lastTags.remove(first.write().connection(), releasedTag);
+        return first.write();
     }
 
     List<IncomingWrite> removeAll(Predicate<IncomingWrite> which, long nowMs) {
         countTime(nowMs);
         List<IncomingWrite> removed = new ArrayList<>(0);
-        writes.removeIf(each -> which.test(each) && removed.add(each));
+        if (writes.removeIf(each -> which.test(each.write()) && removed.add(each.write()))) {
+            lastTags.clear();
+            writes.forEach(each -> lastTags.put(each.write().connection(), each.finishTag()));
+        }
         return removed;
     }
 

@@ -10,6 +10,9 @@ public interface IncomingWrite {
     /** Returns whether its client expects a response, but has disconnected. That client will send the batch again. */
     boolean isAbandoned();
 
+    /** Identifies its connection. Only the writes of one connection keep their order. */
+    Object connection();
+
     /** Describes its client for operators. Called only if the write is held back. */
     String writer();
 

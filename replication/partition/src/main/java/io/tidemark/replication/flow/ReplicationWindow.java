@@ -4,8 +4,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The bytes that a leader has appended above its high watermark, and how many that may be: as many as its followers
- * have copied in the last {@link io.tidemark.replication.replica.ReplicationLimits#windowMs}. What exceeds that counts
- * as borrowed from the {@link SharedWindow}. Owned by the shard.
+ * have copied within the {@link WindowSpan}. What exceeds that counts as borrowed from the {@link SharedWindow}.
+ * Owned by the shard.
  */
 final class ReplicationWindow {
     /** The size of the window while nothing is replicated, so that a light writer never waits for other partitions. */
@@ -14,11 +14,18 @@ final class ReplicationWindow {
     /** The largest window, borrowed bytes included: one of a follower's largest fetches in flight, and the next one. */
     static final long MAX_BYTES = 32L << 20;
 
+    /** The most that light writers may append to a full window at once. */
+    static final long MAX_RESERVE_BYTES = 128L << 10;
+
+    /** The part of the replicated bytes that refills their reserve. */
+    private static final int RESERVE_ONE_IN = 4;
+
     private final SharedWindow shared;
     private final BooleanSupplier isAwaitingTransfers;
     private final RecentBytes replicated;
     private long unreplicatedBytes;
     private long borrowedBytes;
+    private long reserveBytes;
 
     /**
      * Half of the replicated bytes may be appended again however full the window is. So the backlog of an outage slows
@@ -49,6 +56,14 @@ final class ReplicationWindow {
         return total <= MIN_BYTES || bytes <= creditBytes || total <= size(shared.nowMs());
     }
 
+    /** Takes room from the reserve for light writers, if that has enough. */
+    boolean tryTakeReserve(long bytes) {
+        if (bytes > reserveBytes)
+            return false;
+        reserveBytes -= bytes;
+        return true;
+    }
+
     boolean mayBorrow() {
         return unreplicatedBytes < MAX_BYTES && !isStalled(shared.nowMs());
     }
@@ -60,7 +75,7 @@ final class ReplicationWindow {
     }
 
     private long size(long nowMs) {
-        return Math.min(MAX_BYTES, MIN_BYTES + replicated.get(nowMs));
+        return Math.min(MAX_BYTES, MIN_BYTES + shared.span().scale(replicated.get(nowMs), nowMs));
     }
 
     void appended(int bytes) {
@@ -83,12 +98,14 @@ final class ReplicationWindow {
         long nowMs = shared.nowMs();
         long bytes = (long) (unreplicatedBytes * (records / (double) (records + remainingRecords)));
         unreplicatedBytes -= bytes;
+        reserveBytes = Math.min(reserveBytes + bytes / RESERVE_ONE_IN, MAX_RESERVE_BYTES);
         creditBytes = Math.min(creditBytes + bytes / 2, Math.min(unreplicatedBytes, MAX_BYTES));
         // Of an advance that took longer than the window's time, only a part was copied within that time.
         long windowMs = shared.limits().windowMs();
         long recentBytes = bytes * windowMs / Math.max(windowMs, nowMs - progressMs);
         progressMs = nowMs;
         replicated.add(recentBytes, nowMs);
+        shared.span().replicated(bytes, nowMs);
         shared.replicated(recentBytes, nowMs);
         updateBorrowed(nowMs);
     }
@@ -109,6 +126,7 @@ final class ReplicationWindow {
     void clear() {
         unreplicatedBytes = 0;
         creditBytes = 0;
+        reserveBytes = 0;
         updateBorrowed(shared.nowMs());
     }
 }

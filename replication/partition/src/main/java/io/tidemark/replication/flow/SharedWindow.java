@@ -28,6 +28,7 @@ public final class SharedWindow {
     private final long minBytes;
     private final RecentBytes replicated;
     private final CatchUpPace catchUpPace;
+    private final WindowSpan span;
 
     /** At most one entry for each partition of the shard. */
     private final SequencedSet<WriteGate> waiting = new LinkedHashSet<>();
@@ -43,6 +44,7 @@ public final class SharedWindow {
         minBytes = MIN_BYTES / limits.shards();
         replicated = new RecentBytes(limits.windowMs(), nowMs());
         catchUpPace = new CatchUpPace(this, limits, nowMs());
+        span = new WindowSpan(limits.windowMs());
     }
 
     /** Returns whether any partition of the shard has held back a write in the last few seconds. */
@@ -67,7 +69,7 @@ public final class SharedWindow {
             return true;
         long nowMs = nowMs();
         boolean isRateKnown = nowMs < saturatedUntilMs && nowMs - saturatedSinceMs >= limits.windowMs();
-        return lentBytes < (isRateKnown ? leastBytes : minBytes) + replicated.get(nowMs);
+        return lentBytes < (isRateKnown ? leastBytes : minBytes) + span.scale(replicated.get(nowMs), nowMs);
     }
 
     /** Calls {@link WriteGate#borrow} when it is the gate's turn. A gate that waits already keeps its place. */
@@ -107,6 +109,10 @@ public final class SharedWindow {
 
     CatchUpPace.Share newCatchUpShare() {
         return catchUpPace.new Share();
+    }
+
+    WindowSpan span() {
+        return span;
     }
 
     Shard shard() {

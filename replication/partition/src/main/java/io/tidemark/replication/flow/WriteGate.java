@@ -1,13 +1,14 @@
 package io.tidemark.replication.flow;
 
 import io.tidemark.replication.replica.DiskShare;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back the writes to one partition while its {@link ReplicationWindow} is full, or while they are ahead of the
- * rate that its disk or the {@link CatchUpPace} allows, and releases them in their order. It outlasts the replica's
+ * rate that its disk or the {@link CatchUpPace} allows, and releases them in turns. It outlasts the replica's
  * roles. Owned by the shard.
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
@@ -20,34 +21,60 @@ public final class WriteGate {
     private final SharedWindow shared;
     private final BooleanSupplier isCommitting;
     private final LongSupplier diskDelayMs;
+    private final LongSupplier neededSpanMs;
     private final ReplicationWindow window;
     private final HeldWrites held = new HeldWrites();
     private CatchUpPace.@Nullable Share catchUp;
     private int catchingUpFollowers;
     private boolean isReleaseScheduled;
 
+    /** When a write last found nothing waiting and nothing unreplicated. */
+    private long busySinceMs;
+
     /**
      * @param isCommitting whether the replica leads, and its high watermark advances when its followers fetch
      * @param isAwaitingTransfers whether the followers that it waits for are busy copying, maybe other partitions
      * @param diskDelayMs for how long the leader's own disk takes no more of this partition
+     * @param neededSpanMs the shortest {@link WindowSpan} that suits its followers
      */
     public WriteGate(SharedWindow shared, BooleanSupplier isCommitting, BooleanSupplier isAwaitingTransfers,
-            LongSupplier diskDelayMs) {
+            LongSupplier diskDelayMs, LongSupplier neededSpanMs) {
+        this.neededSpanMs = neededSpanMs;
         this.diskDelayMs = diskDelayMs;
         this.shared = shared;
+        busySinceMs = shared.nowMs();
         this.isCommitting = isCommitting;
         window = new ReplicationWindow(shared, isAwaitingTransfers);
     }
 
     /** Lets a write proceed, now or later. */
     public void admit(IncomingWrite write) {
+        if (held.isEmpty() && window.unreplicatedBytes() == 0)
+            busySinceMs = shared.nowMs();
         if (held.isEmpty() && isWithinRates() && mayPass(write)) {
             write.proceed();
             return;
         }
+        if (write.awaitsReplication() && !held.hasWriteOf(write.connection()) && tryOvertake(write))
+            return;
         held.add(write, shared.nowMs());
         shared.markSaturated();
         releaseSoon();
+    }
+
+    /** Lets a write pass the backlog of other connections if the reserve has room, and keeps the windows short for it. */
+    private boolean tryOvertake(IncomingWrite write) {
+        long nowMs = shared.nowMs();
+        if (hasLastingBacklog())
+            shared.span().markContended(nowMs);
+        if (!shared.span().isContended(nowMs) || !isWithinRates() || !window.tryTakeReserve(write.bytes()))
+            return false;
+        finish(write);
+        return true;
+    }
+
+    private boolean hasLastingBacklog() {
+        return !held.isEmpty() && shared.nowMs() - busySinceMs >= shared.limits().windowMs();
     }
 
     private boolean isWithinRates() {
@@ -110,6 +137,8 @@ public final class WriteGate {
 
     /** As {@link ReplicationWindow#replicated}. */
     public void replicated(long records, long remainingRecords) {
+        if (!held.isEmpty() && shared.span().isContended(shared.nowMs()))
+            shared.span().markBacklog(neededSpanMs.getAsLong());
         window.replicated(records, remainingRecords);
         releaseSoon();
     }
@@ -125,6 +154,8 @@ public final class WriteGate {
             boolean isStalled = window.isStalled(shared.nowMs()) && isWithinRates();
             held.removeAll(each -> each.isAbandoned() || (isStalled && !each.awaitsReplication()),
                     shared.nowMs()).forEach(WriteGate::finish);
+            if (hasLastingBacklog() && isWithinRates())
+                releaseLightWriters();
             releaseSoon();
         });
     }
@@ -161,6 +192,16 @@ public final class WriteGate {
             bytes += releaseFirst();
         }
         releaseSoon();
+    }
+
+    /** A steady writer that had to queue once would always have a write in the queue, and never overtake again. */
+    private void releaseLightWriters() {
+        Map<Object, Long> light = held.lightBacklogs();
+        if (light.isEmpty())
+            return;
+        shared.span().markContended(shared.nowMs());
+        light.values().removeIf(bytes -> !window.tryTakeReserve(bytes));
+        held.removeAll(each -> light.containsKey(each.connection()), shared.nowMs()).forEach(WriteGate::finish);
     }
 
     /** Takes this partition's turn at the shared window, and returns the bytes that it has released. */

@@ -24,6 +24,7 @@ final class CopySpeed {
     private float bytes;
     private float ms;
     private boolean isDistant;
+    private boolean isResent;
 
     /**
      * @param offset where the records begin
@@ -31,6 +32,7 @@ final class CopySpeed {
      * @param requestedBytes the most that the follower would have taken of this partition
      */
     void sent(long offset, int responseBytes, int requestedBytes, long nowMs) {
+        isResent = isMeasuring();
         sentOffset = offset;
         sentMs = nowMs;
         sentBytes = responseBytes;
@@ -39,6 +41,11 @@ final class CopySpeed {
 
     boolean isMeasuring() {
         return sentBytes > 0;
+    }
+
+    /** Returns whether a fetch reports the measured response. That is uncertain if its records were sent twice. */
+    boolean isRoundTripEndedBy(long fetchOffset) {
+        return isMeasuring() && !isResent && fetchOffset > sentOffset;
     }
 
     /** Returns for how long the records of the measured response have not been reported; 0 if they have. */

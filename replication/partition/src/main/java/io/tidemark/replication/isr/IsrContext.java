@@ -17,19 +17,19 @@ import io.tidemark.replication.replica.ReplicationLimits;
  */
 public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
         IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, SilenceAllowance silence,
-        TransferTimes transfers,
+        TransferTimes transfers, FollowerDistances distances,
         SharedWindow window) {
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
-                new SlowBrokers(limits), new SilenceAllowance(clock, limits), new TransferTimes(limits),
+                new SlowBrokers(limits), new SilenceAllowance(clock, limits), new TransferTimes(limits), new FollowerDistances(),
                 new SharedWindow(shard, clock, limits));
     }
 
-    /** Returns this context with the slow brokers that all shards have found. */
-    public IsrContext with(SlowBrokers ofAllShards) {
-        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, ofAllShards, silence,
-                transfers,
+    /** Returns this context with the slow brokers and the distances that all shards have found. */
+    public IsrContext with(SlowBrokers slow, FollowerDistances measured) {
+        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, slow, silence,
+                transfers, measured,
                 window);
     }
 

@@ -27,6 +27,9 @@ public final class IsrTracker {
         void checkSilentFollowers();
     }
 
+    /** A follower grows its fetches until each takes four round trips. The rest is a margin. */
+    private static final int ROUND_TRIPS_PER_SPAN = 6;
+
     private final IsrContext context;
     private final LocalReplica local;
     private final Listener listener;
@@ -143,6 +146,25 @@ public final class IsrTracker {
         return follower != null && policy.isCatchingUp(follower, context.nowMs());
     }
 
+    /**
+     * Returns by how much time of replication the leader must be able to run ahead, to keep all members busy. There is
+     * no limit if commits wait for flushes, or if a member is slow, since that is only removed if it lags.
+     */
+    public long neededSpanMs() {
+        if (local.log().config().flushing().messages() == 1)
+            return Long.MAX_VALUE;
+        long ms = 0;
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress each = followers.get(i);
+            if (!isMember(each.brokerId()))
+                continue;
+            if (followers.isSlow(each, registration.isr(), context.nowMs()))
+                return Long.MAX_VALUE;
+            ms = Math.max(ms, ROUND_TRIPS_PER_SPAN * context.distances().roundTripMs(each.brokerId()));
+        }
+        return ms;
+    }
+
     public int countCatchingUp() {
         int count = 0;
         for (int i = 0; i < followers.count(); i++)
@@ -201,9 +223,12 @@ public final class IsrTracker {
             return false;
         long nowMs = context.nowMs();
         long tookMs = follower.speed().outstandingMs(nowMs);
+        boolean isRoundTrip = follower.speed().isRoundTripEndedBy(fetchOffset);
         if (!follower.fetched(reader.brokerEpoch(), fetchOffset, reader.logStartOffset(),
                 local.log().logEndOffset(), nowMs))
             return false;
+        if (isRoundTrip)
+            context.distances().add(reader.brokerId(), tookMs, nowMs);
         context.silence().fetched(reader.brokerId(), nowMs);
         if (isMember(reader.brokerId()))
             context.silence().acknowledged(tookMs, nowMs);

@@ -182,6 +182,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         recheckGate();
     }
 
+    long neededSpanMs() {
+        return isr.neededSpanMs();
+    }
+
     private void recheckGate() {
         gate.setCatchingUp(countCatchingUp());
         gate.recheck();

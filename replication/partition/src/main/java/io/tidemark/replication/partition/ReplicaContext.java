@@ -3,6 +3,7 @@ package io.tidemark.replication.partition;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.isr.FollowerDistances;
 import io.tidemark.replication.isr.IsrContext;
 import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.replication.metadata.ClusterMetadata;
@@ -51,10 +52,10 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
                 new RepairPorts(shard, clock, otherReplicas, damageListener, repairs.slots()), traffic, tier);
     }
 
-    /** Returns this context with the slow brokers that all shards have found. */
-    public ReplicaContext with(SlowBrokers slowBrokers) {
+    /** Returns this context with the slow brokers and the distances that all shards have found. */
+    public ReplicaContext with(SlowBrokers slowBrokers, FollowerDistances distances) {
         return new ReplicaContext(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits,
-                throttles, turnWrites, isr.with(slowBrokers), jobs, repairs, traffic, tier);
+                throttles, turnWrites, isr.with(slowBrokers, distances), jobs, repairs, traffic, tier);
     }
 
     /** Returns this context with remote storage. */

@@ -14,9 +14,13 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * @param isDisconnected whether the client's connection has closed
  */
-public record SimulatedWrite(Partition partition, ProduceRequest request, BooleanSupplier isDisconnected)
-        implements
-            IncomingWrite {
+public record SimulatedWrite(Partition partition, ProduceRequest request, BooleanSupplier isDisconnected,
+        Object connection) implements IncomingWrite {
+    /** Creates a write that keeps its order with all others that are created in this way. */
+    public SimulatedWrite(Partition partition, ProduceRequest request, BooleanSupplier isDisconnected) {
+        this(partition, request, isDisconnected, partition);
+    }
+
     /**
      * Returns a change that is not a bug: each byte counts as 8 KiB, so that the small batches of simulations with faults
      * fill the windows.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.replication.request.ProduceRequest;
+import io.tidemark.replication.request.ProduceResult;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,6 +73,50 @@ class BackpressureTest {
         followersReach(3);
         assertThat(others).allMatch(each -> each.hasProceeded);
         assertThat(view().heldWrites()).isPositive();
+    }
+
+    @Test
+    void lightWriterOfTheSamePartitionDoesNotWaitForTheBacklogOfOthers() {
+        flood(100);
+        TestWrite light = new TestWrite(it.partition, 1, 100);
+        light.writer = "shop";
+        light.admit(it);
+        followersReach(FIRST_WINDOW);
+        assertThat(light.results.results).extracting(ProduceResult::baseOffset).containsExactly((long) FIRST_WINDOW);
+        assertThat(view().heldWrites()).isEqualTo(101 - it.log.logEndOffset());
+    }
+
+    private TestWrite writeOfShop(int bytes) {
+        TestWrite write = new TestWrite(it.partition, ALL, bytes);
+        write.writer = "shop";
+        return write.admit(it);
+    }
+
+    /** Leaves a backlog of 600 ms, with a full window and a full reserve. */
+    private void floodForLong() {
+        flood(20);
+        it.passMs(300);
+        followersReach(1);
+        it.passMs(300);
+    }
+
+    @Test
+    void lightWriterPassesAFullWindowWithinTheReserveAndInItsOwnOrder() {
+        floodForLong();
+        assertThat(writeOfShop(100_000).hasProceeded).isTrue();
+        assertThat(writeOfShop(100_000).hasProceeded).isFalse();
+        assertThat(writeOfShop(100).hasProceeded).isFalse();
+    }
+
+    @Test
+    void lightWriterThatHadToQueueIsReleasedFromTheReserve() {
+        flood(20);
+        it.passMs(300);
+        followersReach(1);
+        List<TestWrite> light = List.of(writeOfShop(50_000), writeOfShop(50_000));
+        assertThat(light).noneMatch(each -> each.hasProceeded);
+        it.passMs(400);
+        assertThat(light).allMatch(each -> each.hasProceeded);
     }
 
     @Test

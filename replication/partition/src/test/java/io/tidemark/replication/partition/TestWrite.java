@@ -45,6 +45,11 @@ final class TestWrite implements IncomingWrite {
     }
 
     @Override
+    public Object connection() {
+        return writer;
+    }
+
+    @Override
     public String writer() {
         return writer;
     }

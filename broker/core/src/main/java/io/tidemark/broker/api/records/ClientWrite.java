@@ -35,6 +35,11 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
     }
 
     @Override
+    public Object connection() {
+        return request.connection();
+    }
+
+    @Override
     public String writer() {
         return request.connection().activity().label();
     }

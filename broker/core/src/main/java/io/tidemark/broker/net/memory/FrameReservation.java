@@ -45,6 +45,11 @@ public final class FrameReservation {
         return hasWaited;
     }
 
+    /** Returns whether more than half of its kind of memory is in use. */
+    public boolean isMemoryScarce() {
+        return lane.isHalfFull();
+    }
+
     void request() {
         isGranted = lane.shard().inShard() && lane.tryGrant(this);
         hasWaited = !isGranted;

@@ -70,6 +70,11 @@ final class MemoryLane {
         return usedBytes.getOpaque();
     }
 
+    /** Safe on any thread. */
+    boolean isHalfFull() {
+        return usedBytes() > limitBytes / 2;
+    }
+
     /** Grants a reservation unless it has to wait. */
     boolean tryGrant(FrameReservation reservation) {
         if (!waiting.isEmpty() || turnBytes >= TURN_BYTES || !hasRoom(reservation))

@@ -6,6 +6,7 @@ import static io.tidemark.broker.sim.load.OverloadSeed.MIB;
 import io.tidemark.broker.sim.ClusterWorld;
 import io.tidemark.broker.sim.load.OverloadSeed.Links;
 import io.tidemark.replication.replica.ReplicationLimits;
+import io.tidemark.replication.request.ProduceRequest;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -24,11 +25,16 @@ public abstract class OverloadScenario implements LongConsumer {
         return MIB;
     }
 
+    /** Returns whether some small writes precede the load. */
+    boolean isWarm() {
+        return false;
+    }
+
     @Override
     public final void accept(long number) {
         OverloadSeed seed = adapt(OverloadSeed.saturating(number));
         try {
-            OverloadWorld world = new OverloadWorld(seed, retainedBytes());
+            OverloadWorld world = new OverloadWorld(seed, retainedBytes(), isWarm());
             world.runFor(WARM_UP_MS);
             run(world);
             world.finish();
@@ -68,6 +74,32 @@ public abstract class OverloadScenario implements LongConsumer {
             PipeliningWriter light = world.startLightWriter();
             world.runFor(8_000);
             if (light.p99Ms() > 3L * world.seed.links().farMs() + 100)
+                throw new AssertionError("the light writer's p99 is " + light.p99Ms() + " ms");
+        }
+    }
+
+    /** A light writer of a flooded partition waits for a fraction of a second, and the link stays full. */
+    public static final class SharedPartition extends OverloadScenario {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            int roundTripMs = any.seed() % 2 == 0 ? 0 : 4;
+            return new OverloadSeed(any.seed(), new Links(4L * MIB, roundTripMs, roundTripMs),
+                    new OverloadSeed.Writers(20, List.of(ProduceRequest.ALL), 16_000, 40L * MIB), 1, 1, 4,
+                    128L * MIB);
+        }
+
+        @Override
+        boolean isWarm() {
+            return true;
+        }
+
+        @Override
+        void run(OverloadWorld world) {
+            world.startLightWriterInFlood();
+            world.runFor(4_000);
+            PipeliningWriter light = world.startLightWriterInFlood();
+            world.requireRate(world.seed.links().bytesPerSecond() * 85 / 100, 3_000);
+            if (light.p99Ms() > 400)
                 throw new AssertionError("the light writer's p99 is " + light.p99Ms() + " ms");
         }
     }

@@ -25,6 +25,11 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void lightWriterOfAFloodedPartitionStaysFast() {
+        Seeds.forEach("overload", 2, 20, new OverloadScenario.SharedPartition()::accept);
+    }
+
+    @Test
     void steadyWriterWaitsForAboutOneRoundTrip() {
         Seeds.forEach("overload", 2, 100, new OverloadScenario.SteadyWriter()::accept);
     }

@@ -45,8 +45,11 @@ final class OverloadWorld {
     private final List<PipeliningWriter> writers = new ArrayList<>();
     private boolean isBacklogAllowed;
 
-    /** @param retainedBytes of all partitions together; the simulated disks are in the heap */
-    OverloadWorld(OverloadSeed seed, long retainedBytes) {
+    /**
+     * @param retainedBytes of all partitions together; the simulated disks are in the heap
+     * @param isWarm whether some small writes precede the load, so that broker 0 has measured its followers' distances
+     */
+    OverloadWorld(OverloadSeed seed, long retainedBytes, boolean isWarm) {
         this.seed = seed;
         random = new SeededRandomness(seed.seed()).fork("writers");
         SimulatedScheduler scheduler = new SimulatedScheduler(seed.seed());
@@ -60,6 +63,11 @@ final class OverloadWorld {
         light.addAll(createTopic("light", 1, MIB));
         liveness = new ClusterLiveness(cluster);
         runFor(2_000);
+        if (isWarm) {
+            PipeliningWriter first = startLightWriter();
+            runFor(1_000);
+            first.stop();
+        }
         heavy.addAll(created);
         startWriters();
     }
@@ -120,7 +128,16 @@ final class OverloadWorld {
     }
 
     PipeliningWriter startLightWriter(int batchesPerSecond) {
-        writers.add(new PipeliningWriter(cluster, light,
+        return startLightWriter(light, batchesPerSecond);
+    }
+
+    /** As {@link #startLightWriter()}, to the heavily written partitions of broker 0. */
+    PipeliningWriter startLightWriterInFlood() {
+        return startLightWriter(ledBy(0), 25);
+    }
+
+    private PipeliningWriter startLightWriter(List<StoredBatches> partitions, int batchesPerSecond) {
+        writers.add(new PipeliningWriter(cluster, partitions,
                 new PipeliningWriter.Load(ProduceRequest.ALL, 200, 150L * batchesPerSecond),
                 random.fork("light")));
         return writers.getLast();

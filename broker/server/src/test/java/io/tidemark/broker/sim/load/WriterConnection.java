@@ -32,6 +32,7 @@ final class WriterConnection implements ConnectionEvents {
     static final String USER = "ANONYMOUS";
     static final int MAX_UNANSWERED = 64;
     private static final int MAX_UNWRITTEN_BYTES = 1 << 20;
+    private static final int MAX_UNWRITTEN_BYTES_IF_SCARCE = 64 << 10;
     private static final int REQUEST_TIMEOUT_MS = 30_000;
 
     /** What the writer receives. */
@@ -80,6 +81,7 @@ final class WriterConnection implements ConnectionEvents {
     private final Deque<Request> unanswered = new ArrayDeque<>();
     private @Nullable FrameReservation next;
     private long keptBytes;
+    private boolean isMemoryScarce;
 
     WriterConnection(SimulatedConnection connection, ClusterBroker.Incarnation broker, FrameMemory memory,
             Clock clock) {
@@ -106,6 +108,8 @@ final class WriterConnection implements ConnectionEvents {
     private void read() {
         while (!socket.isEmpty() && unanswered.size() < MAX_UNANSWERED && reserve(socket.element().bytes())) {
             Request request = new Request(socket.remove(), next);
+            if (next != null)
+                isMemoryScarce = next.isMemoryScarce();
             next = null;
             keptBytes += request.batch.bytes();
             unanswered.add(request);
@@ -117,7 +121,7 @@ final class WriterConnection implements ConnectionEvents {
 
     /** Requests the memory for the next frame if it needs any, and returns whether it may be read. */
     private boolean reserve(int bytes) {
-        boolean isFull = keptBytes >= MAX_UNWRITTEN_BYTES;
+        boolean isFull = keptBytes >= (isMemoryScarce ? MAX_UNWRITTEN_BYTES_IF_SCARCE : MAX_UNWRITTEN_BYTES);
         if (next == null && !isFull && keptBytes + bytes > FrameReceiver.FIRST_BUFFER_BYTES)
             next = memory.reserve(broker.first(), broker.first(), USER, bytes, true, this::read);
         return next == null ? !isFull : next.isGranted();
@@ -129,7 +133,7 @@ final class WriterConnection implements ConnectionEvents {
                 Batches.of(clock.wallMs(), new byte[request.batch.bytes()]),
                 AppendOrigin.CLIENT, request.batch.acks(), REQUEST_TIMEOUT_MS, ProduceRequest.ANY_EPOCH,
                 request);
-        partition.admit(new SimulatedWrite(partition, produce, () -> !connection.isLive()));
+        partition.admit(new SimulatedWrite(partition, produce, () -> !connection.isLive(), this));
     }
 
     private void respond() {

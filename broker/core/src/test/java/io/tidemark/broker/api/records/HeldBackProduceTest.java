@@ -73,18 +73,24 @@ class HeldBackProduceTest {
 
     @Test
     void followerIsServedWhileHeldWritesFillTheMemory() throws Exception {
-        send(loader, -1, 1_000_000);
-        send(loader, -1, 120_000);
-        Waits.until("the memory is full", () -> broker.requestBytes() > 1_100_000);
-        assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);
+        try (RawClient other = broker.connect()) {
+            send(loader, -1, 1_000_000);
+            send(other, -1, 120_000);
+            Waits.until("the memory is full", () -> broker.requestBytes() > 1_100_000);
+            assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);
 
-        followerReaches(WINDOW);
-        followerReaches(WINDOW + 2);
-        for (int i = 0; i < WINDOW + 2; i++) {
-            ProduceResponseData response = broker.receive(loader, ApiKeys.PRODUCE, BY_NAME_VERSION);
-            assertThat(response.responses().iterator().next().partitionResponses().getFirst().baseOffset())
-                    .isEqualTo(i);
+            followerReaches(WINDOW);
+            followerReaches(WINDOW + 2);
+            for (int i = 0; i < WINDOW; i++)
+                assertThat(receiveOffset(loader)).isEqualTo(i);
+            assertThat(List.of(receiveOffset(loader), receiveOffset(other)))
+                    .containsExactlyInAnyOrder((long) WINDOW, WINDOW + 1L);
         }
+    }
+
+    private long receiveOffset(RawClient client) throws Exception {
+        ProduceResponseData response = broker.receive(client, ApiKeys.PRODUCE, BY_NAME_VERSION);
+        return response.responses().iterator().next().partitionResponses().getFirst().baseOffset();
     }
 
     @Test

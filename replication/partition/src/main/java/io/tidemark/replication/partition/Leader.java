@@ -185,6 +185,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         recheckGate();
     }
 
+    long neededSpanMs() {
+        return isr.neededSpanMs();
+    }
+
     private void recheckGate() {
         gate.setCatchingUp(countCatchingUp());
         gate.recheck();

@@ -40,7 +40,7 @@ public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinc
             case STOPPED -> broker + " was shut down";
             case DOWN -> broker + " does not answer" + (detail.isEmpty() ? "" : ": " + detail);
             case UNREACHABLE ->
-                broker + " does not answer this machine, but the controllers receive its heartbeats";
+                broker + " does not answer this machine, but the controllers have not fenced it";
             case UNREGISTERED -> "there is no broker " + id + " in the cluster";
         };
     }

@@ -119,7 +119,7 @@ class ClusterDiagnosisTest {
         HealthFinding finding = only(
                 new ClusterFixture().topic("orders", 1, 1, 1, 2, 3).silent(2).findings());
         assertThat(finding.code()).isEqualTo("brokerUnreachable");
-        assertThat(finding.text()).contains("the controllers receive its heartbeats", "advertised.listeners");
+        assertThat(finding.text()).contains("the controllers have not fenced it", "advertised.listeners");
     }
 
     @Test

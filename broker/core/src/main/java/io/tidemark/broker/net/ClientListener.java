@@ -243,9 +243,9 @@ public final class ClientListener implements AutoCloseable {
         return connections.size();
     }
 
-    /** Closes all connections, also those of stuck shards, and closes new ones at once until {@link #resume}. On the acceptor. */
-    public void suspend(Predicate<EventLoopShard> isStuck) {
-        accepted.suspend(loop -> isStuck.test(shards.shardOf(loop)));
+    /** As {@link AcceptedChannels#suspend}, which also closes the connections of stuck shards. On the acceptor. */
+    public void suspend(Predicate<EventLoopShard> isStuck, boolean keepsAsyncWriters) {
+        accepted.suspend(loop -> isStuck.test(shards.shardOf(loop)), keepsAsyncWriters);
     }
 
     public void resume() {

@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.AsyncTopics;
+import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.request.ConsumerLocation;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,8 +124,14 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public boolean survivesShortOutage(TopicIdPartition partition) {
+        return keepsLeadershipOf(partition.topicId());
+    }
+
+    /** As {@link #survivesShortOutage}, for the partitions of a topic that this broker leads. */
+    public boolean keepsLeadershipOf(Uuid topicId) {
         BrokerImage self = image.brokers().broker(node.nodeId());
-        return self != null && self.isAsyncTopic(partition.topicId())
+        return self != null && self.isAsyncTopic(topicId)
+                && controllerSilentMs() < AsyncTopicsField.SESSION_MS + ControllerContact.TAKE_OVER_MS
                 && node.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) == ConfigSource.DEFAULT_CONFIG;
     }
 

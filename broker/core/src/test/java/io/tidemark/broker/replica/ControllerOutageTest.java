@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.List;
 import java.util.Objects;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,17 @@ class ControllerOutageTest {
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS, 2, 3)).isFalse();
         contact.onResponse(scheduler.clock().monotonicNanos());
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isTrue();
+    }
+
+    @Test
+    void leaderOfAnAsyncTopicExpectsToStayForNineSeconds() {
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        images.set(images.get().replay(List.of(Events.asyncTopics(1, 10, List.of(TOPIC))), 9).after());
+        TopicIdPartition partition = new TopicIdPartition(TOPIC, 0, "t");
+        scheduler.runForMs(9_000, 100);
+        assertThat(images.survivesShortOutage(partition)).isTrue();
+        scheduler.runForMs(ControllerContact.TAKE_OVER_MS, 100);
+        assertThat(images.survivesShortOutage(partition)).isFalse();
     }
 
     @Test

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,7 @@ final class StallMonitor implements StallSource {
     private final DiskProbe probe;
     private final AtomicInteger undrained = new AtomicInteger();
     private volatile boolean areClientsAway;
+    private volatile boolean areAsyncWritersAway;
 
     StallMonitor(NodeEnvironment environment, StuckShardDetector shards, LogStore store, MetadataCache images,
             List<ClientListener> listeners) {
@@ -120,9 +123,16 @@ final class StallMonitor implements StallSource {
             undrained.incrementAndGet();
             shards.whenDrained(undrained::decrementAndGet);
         }
-        if (!areClientsAway && (isFencing || takesLeadership(delta))
-                && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
-            sendClientsAway();
+        if (areAsyncWritersAway || !(isFencing || takesLeadership(delta, _ -> true)))
+            return;
+        boolean keepsAsyncWriters = keepsAsyncTopics(delta);
+        if (!(areClientsAway && keepsAsyncWriters) && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
+            sendClientsAway(keepsAsyncWriters);
+    }
+
+    private boolean keepsAsyncTopics(ClusterDelta delta) {
+        BrokerImage self = delta.after().brokers().broker(images.brokerId());
+        return self != null && !self.isFenced() && self.hasAsyncTopics() && !takesLeadership(delta, self::isAsyncTopic);
     }
 
     private boolean isUnfenced(ClusterImage image) {
@@ -130,20 +140,23 @@ final class StallMonitor implements StallSource {
         return self != null && !self.isFenced();
     }
 
-    private boolean takesLeadership(ClusterDelta delta) {
-        return delta.topics().values().stream()
+    private boolean takesLeadership(ClusterDelta delta, Predicate<Uuid> ofTopic) {
+        return delta.topics().entrySet().stream().filter(each -> ofTopic.test(each.getKey())).map(Map.Entry::getValue)
                 .anyMatch(topic -> !topic.isDeleted() && topic.changedPartitions()
                         .anyMatch(each -> leads(topic.before(each)) && !leads(topic.after(each))));
     }
 
     /** A client that waits for a response would look for the new leaders only after its timeout. */
-    private void sendClientsAway() {
-        LOG.warn("Closing all connections until the shards continue, since other brokers have taken over");
+    private void sendClientsAway(boolean keepsAsyncWriters) {
+        LOG.warn("Closing all connections until the shards continue, since other brokers have taken over{}",
+                keepsAsyncWriters ? "; writers with acks 0 or 1 stay connected" : "");
         areClientsAway = true;
-        listeners.forEach(each -> each.suspend(shards::isStuck));
+        areAsyncWritersAway = !keepsAsyncWriters;
+        listeners.forEach(each -> each.suspend(shards::isStuck, keepsAsyncWriters));
         shards.whenDrained(() -> {
             listeners.forEach(ClientListener::resume);
             areClientsAway = false;
+            areAsyncWritersAway = false;
         });
     }
 }

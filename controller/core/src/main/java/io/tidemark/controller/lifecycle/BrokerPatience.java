@@ -3,6 +3,7 @@ package io.tidemark.controller.lifecycle;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.delay.DelayAllowance;
+import io.tidemark.controller.call.AsyncTopicsField;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;
@@ -96,7 +97,12 @@ final class BrokerPatience {
 
     /** Returns for how long a silent broker keeps the leadership of topics that have writers with acks 0 or 1. */
     long asyncSessionMs() {
-        return isSessionConfigured ? sessionMs : MAX_SESSION_MS;
+        return isSessionConfigured ? sessionMs : AsyncTopicsField.SESSION_MS;
+    }
+
+    /** Returns whether a broker that has been stalled for this long keeps those topics while its others move. */
+    boolean keepsAsyncTopics(long stalledMs) {
+        return !isSessionConfigured && stalledMs < asyncSessionMs();
     }
 
     /** Returns how long a reported stall is tolerated. On average it began half an interval before it was noticed. */

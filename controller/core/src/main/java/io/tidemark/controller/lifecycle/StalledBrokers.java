@@ -36,7 +36,7 @@ final class StalledBrokers {
      * @param staysUnfenced whether an earlier sweep of this stall has not led to a fencing
      */
     private record Comparison(Successors successors, boolean isStuck, List<StalledTopic> topics,
-            boolean staysUnfenced, long metadataOffset) {
+            boolean staysUnfenced, boolean keepsAsyncTopics, long metadataOffset) {
         Predicate<TopicPartition> stalledPartitions() {
             Set<TopicPartition> named = new HashSet<>();
             for (StalledTopic topic : topics)
@@ -112,12 +112,12 @@ final class StalledBrokers {
                 brokers(each -> each.isBetterThan(stalled)), stalled.stalledMs() >= LASTING_MS);
         Comparison comparison = new Comparison(successors,
                 stalled.report().getStuckMs() >= patience.toleratedStallMs(broker.id()),
-                stalled.report().getTopicsList(), swept.containsKey(broker.id()),
+                stalled.report().getTopicsList(), swept.containsKey(broker.id()), patience.keepsAsyncTopics(stalled.stalledMs()),
                 controller.newest().endOffset());
         if (successors.better().isEmpty() || comparison.equals(swept.put(broker.id(), comparison)))
             return;
         StalledBrokerSweep sweep = new StalledBrokerSweep(broker.id(), broker.epoch(),
-                comparison.stalledPartitions(), successors, comparison.staysUnfenced());
+                comparison.stalledPartitions(), successors, comparison.staysUnfenced(), comparison.keepsAsyncTopics());
         sweeps.begin(BrokerSweeps.Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
             if (outcome instanceof Outcome.Answered<?>)
                 onSwept(broker, stalled, comparison, sweep);

@@ -6,6 +6,7 @@ import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.call.AsyncTopicsField;
+import io.tidemark.controller.call.StallReport;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +70,42 @@ class DeferredFencingTest {
     }
 
     @Test
+    void writersOfOtherLeadersDoNotWaitForIt() {
+        start(ONLY_CLICKS);
+        brokers.get(1).cutOff();
+        fixture.runForMs(1_600);
+        assertThat(fixture.partition(0).isr().toList()).containsExactly(1, 3);
+    }
+
+    @Test
+    void stuckBrokerKeepsThemAsLongAsASilentOne() {
+        start(ONLY_CLICKS);
+        getsStuck(2);
+        fixture.runForMs(8_500);
+        assertThat(clicks(1).leaderEpoch()).isZero();
+        assertThat(clicks(0).isr().toList()).containsExactly(1, 3);
+        assertThat(fixture.msUntilFenced(2)).isBetween(1L, 1_000L);
+        assertThat(clicks(1).leader()).isEqualTo(3);
+    }
+
+    @Test
+    void stuckBrokerLosesItsOtherTopicsEarly() {
+        start(ONLY_CLICKS);
+        getsStuck(1);
+        fixture.runForMs(1_600);
+        assertThat(fixture.partition(0).leader()).isEqualTo(2);
+        assertThat(clicks(0).leader()).isEqualTo(1);
+    }
+
+    @Test
+    void configuredSessionAppliesToAStuckBrokerToo() {
+        fixture = new LifecycleFixture("broker.session.timeout.ms=1500");
+        start(ONLY_CLICKS);
+        getsStuck(2);
+        assertThat(fixture.msUntilFenced(2)).isBetween(1L, 1_600L);
+    }
+
+    @Test
     void anotherSilentBrokerIsNoSuccessor() {
         start(ONLY_CLICKS);
         brokers.get(1).cutOff();
@@ -126,6 +163,13 @@ class DeferredFencingTest {
                 Events.created(Events.partition(CLICKS, 1, 2, 3, 1))));
         brokers.forEach(each -> each.reportAsyncTopics(topics));
         fixture.runForMs(500);
+    }
+
+    private void getsStuck(int id) {
+        long sinceMs = fixture.scheduler().clock().elapsedMs();
+        brokers.forEach(each -> each.reportStalls(() -> StallReport.newBuilder().setProbeAgeMs(100).build()));
+        brokers.get(id - 1).reportStalls(
+                () -> StallReport.newBuilder().setStuckMs(fixture.scheduler().clock().elapsedMs() - sinceMs).build());
     }
 
     private long msFromCutToFencing() {

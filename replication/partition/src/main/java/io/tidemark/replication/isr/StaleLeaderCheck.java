@@ -35,7 +35,8 @@ final class StaleLeaderCheck {
      * @param sinceMs when all members last had everything
      */
     boolean check(BrokerIds isr, long sinceMs) {
-        if (!isStale && isIsolated(isr) && !areAllBusy(isr, sinceMs))
+        if (!isStale && isIsolated(isr) && !areAllBusy(isr, sinceMs)
+                && !context.cluster().survivesShortOutage(partition))
             set(true);
         return recheck(isr);
     }

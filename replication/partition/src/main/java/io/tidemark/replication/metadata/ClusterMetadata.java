@@ -79,7 +79,7 @@ public interface ClusterMetadata {
      */
     default void reportAsyncWrite(TopicIdPartition partition, long nowMs) {}
 
-    /** Returns whether the controllers know of such writers, and would let this leader stay through a short outage. */
+    /** Returns whether the controllers know of such writers, and an outage is still too short to replace this leader. */
     default boolean survivesShortOutage(TopicIdPartition partition) {
         return false;
     }

@@ -35,6 +35,19 @@ class StaleLeaderCheckTest {
     }
 
     @Test
+    void leaderIsNotStaleWhileTheControllersWaitForIt() {
+        it.lead(1, 1, 2, 3);
+        it.survivesShortOutage = true;
+        it.isSessionExpired = true;
+        ProduceResults results = produce();
+        it.passMs(3_000);
+        assertThat(it.isLeaderStale).isFalse();
+        it.survivesShortOutage = false;
+        it.passMs(500);
+        assertThat(results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
     void pendingProduceFailsWhenAProposalIsUnsettledForASession() {
         requireFailureAfterASession(new Outcome.Unknown<>("no response"));
     }

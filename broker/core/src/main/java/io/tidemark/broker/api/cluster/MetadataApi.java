@@ -13,6 +13,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metadata.record.Listener;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +21,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -90,7 +93,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
 
     private void addBrokers(MetadataResponseData response, ClusterView view,
             ApiRequest<MetadataRequestData> request) {
-        List<BrokerImage> reachable = namesTopics(request) ? preferred(view.reachable()) : view.reachable();
+        List<BrokerImage> reachable = namesTopics(request) ? preferred(view, request) : view.reachable();
         response.setControllerId(controllerId(reachable, request));
         for (BrokerImage each : reachable) {
             Listener address = view.endpoint(each.id()).orElseThrow();
@@ -111,13 +114,28 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
 
     /**
      * Returns the brokers that clients should send further requests to. Leaves out this broker while its metadata may
-     * be stale.
+     * be stale, unless it keeps a requested topic: that topic's writers need its address.
      */
-    private List<BrokerImage> preferred(List<BrokerImage> reachable) {
-        if (!images.hasStaleLeaders())
+    private List<BrokerImage> preferred(ClusterView view, ApiRequest<MetadataRequestData> request) {
+        List<BrokerImage> reachable = view.reachable();
+        if (!images.hasStaleLeaders()
+                || requestedTopics(view.image().topics(), request).anyMatch(this::keepsAnyLeader))
             return reachable;
         List<BrokerImage> others = reachable.stream().filter(each -> each.id() != images.brokerId()).toList();
         return others.isEmpty() ? reachable : others;
+    }
+
+    private static Stream<TopicImage> requestedTopics(TopicsImage topics, ApiRequest<MetadataRequestData> request) {
+        if (wantsAll(request.body(), request.version()))
+            return topics.names().stream().flatMap(name -> Stream.ofNullable(topics.topic(name)));
+        return request.body().topics().stream().flatMap(each -> Stream.ofNullable(
+                NamedTopics.hasId(each) ? topics.topic(each.topicId()) : topics.topic(String.valueOf(each.name()))));
+    }
+
+    private boolean keepsAnyLeader(TopicImage topic) {
+        return images.keepsLeadershipOf(topic.id())
+                && IntStream.range(0, topic.partitions().size())
+                        .anyMatch(index -> topic.partitions().get(index).leader() == images.brokerId());
     }
 
     private void addTopic(MetadataResponseData response, ClusterView view, String name,

@@ -5,6 +5,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.net.admission.AcceptedChannels;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchFrame;
@@ -91,6 +92,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             state.respond();
             return;
         }
+        if (request.body().acks() != ProduceRequest.ALL)
+            request.connection().attribute(AcceptedChannels.ASYNC_WRITER).set(true);
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
         for (PartitionAppend append : state.openAppends()) {
             if (risksDuplicate(append, request.body()))

@@ -7,6 +7,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
+import io.netty.util.AttributeKey;
 import io.tidemark.broker.net.affinity.ConnectionShard;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
 public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
+    /** Set on a connection that has written with acks 0 or 1. Such clients often do not send a record again. */
+    public static final AttributeKey<Boolean> ASYNC_WRITER = AttributeKey.valueOf("asyncWriter");
+
     private static final Logger LOG = LoggerFactory.getLogger(AcceptedChannels.class);
 
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
@@ -39,10 +43,16 @@ public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
         channel.closeFuture().addListener(_ -> open.remove(channel));
     }
 
-    /** Ends all connections, and each new one until {@link #resume}. */
-    public void suspend(Predicate<EventLoop> isStuck) {
+    /**
+     * Ends the connections, and each new one until {@link #resume}.
+     *
+     * @param keepsAsyncWriters whether those with {@link #ASYNC_WRITER} stay open
+     */
+    public void suspend(Predicate<EventLoop> isStuck, boolean keepsAsyncWriters) {
         isSuspended = true;
         for (Channel each : open) {
+            if (keepsAsyncWriters && each.hasAttr(ASYNC_WRITER))
+                continue;
             if (isStuck.test(each.eventLoop()))
                 shutDownOutput(each);
             ConnectionShard.close(each);

@@ -3,6 +3,8 @@ package io.tidemark.broker.api.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
@@ -65,6 +67,19 @@ class StaleLeaderTest {
         assertThat(brokers(null)).containsExactly(TestBroker.OTHER);
         broker.setLeaderStale(doubted, false);
         assertThat(brokers(null)).containsExactly(TestBroker.SELF, TestBroker.OTHER);
+    }
+
+    @Test
+    void writersOfAnAsyncTopicStillGetTheAddressOfItsLeader() throws Exception {
+        Uuid clicks = broker.topic("clicks", 1);
+        ClusterImage image = broker.images.get();
+        broker.images.set(image.replay(
+                List.of(Events.asyncTopics(TestBroker.SELF, broker.images.ownBrokerEpoch(), List.of(clicks))),
+                image.endOffset() + 1).after());
+        assertThat(brokers(null)).contains(TestBroker.SELF);
+        assertThat(brokers(List.of(new MetadataRequestTopic().setName("clicks")))).contains(TestBroker.SELF);
+        assertThat(brokers(List.of(new MetadataRequestTopic().setTopicId(clicks)))).contains(TestBroker.SELF);
+        assertThat(brokers(List.of(new MetadataRequestTopic().setName("t")))).containsExactly(TestBroker.OTHER);
     }
 
     @Test

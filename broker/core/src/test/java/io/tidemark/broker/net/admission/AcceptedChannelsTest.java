@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,11 +29,13 @@ class AcceptedChannelsTest {
     private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
     private final AcceptedChannels accepted = new AcceptedChannels();
     private final Semaphore mayContinue = new Semaphore(0);
+    private final AtomicReference<Channel> latest = new AtomicReference<>();
     private final Channel listening = new ServerBootstrap().group(acceptor.eventLoops(), shards.eventLoops())
             .channel(ClientListener.serverChannel()).handler(accepted)
             .childHandler(new ChannelInitializer<>() {
                 @Override
                 protected void initChannel(Channel channel) {
+                    latest.set(channel);
                     Future<?> _ = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {GREETING}));
                 }
             }).bind(InetAddress.getLoopbackAddress(), 0).syncUninterruptibly().channel();
@@ -56,12 +60,30 @@ class AcceptedChannelsTest {
     }
 
     @Test
+    void asyncWritersCanBeSentAwayLaterThanTheOthers() throws IOException {
+        try (Socket writer = connect()) {
+            assertThat(writer.getInputStream().read()).isEqualTo(GREETING);
+            Channel served = Objects.requireNonNull(latest.get());
+            served.attr(AcceptedChannels.ASYNC_WRITER).set(true);
+            try (Socket other = connect()) {
+                assertThat(other.getInputStream().read()).isEqualTo(GREETING);
+                acceptor.eventLoops().submit(() -> accepted.suspend(_ -> true, true)).syncUninterruptibly();
+                assertThat(other.getInputStream().read()).isEqualTo(-1);
+            }
+            served.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {GREETING})).syncUninterruptibly();
+            assertThat(writer.getInputStream().read()).isEqualTo(GREETING);
+            acceptor.shard(0).execute(() -> accepted.suspend(_ -> true, false));
+            assertThat(writer.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
     void clientsOfAStuckShardAreSentAwayUntilItContinues() throws IOException {
         try (Socket served = connect()) {
             assertThat(served.getInputStream().read()).isEqualTo(GREETING);
             shards.shard(0).execute(mayContinue::acquireUninterruptibly);
             try (Socket unseen = connect()) {
-                acceptor.shard(0).execute(() -> accepted.suspend(_ -> true));
+                acceptor.shard(0).execute(() -> accepted.suspend(_ -> true, false));
                 assertThat(served.getInputStream().read()).isEqualTo(-1);
                 assertThat(unseen.getInputStream().read()).isEqualTo(-1);
             }

@@ -28,18 +28,18 @@ public final class SilentBrokerSweep extends BrokerSweep {
     protected List<MetadataRecord> advance(ClusterImage image, BrokerImage broker, DecisionContext context) {
         PartitionDecisions partitions = new PartitionDecisions(image, context);
         return walk.step(image.topics(), context, (topic, partition, was) -> {
-            BrokerImage leader = was.isr().contains(brokerId) ? image.brokers().broker(was.leader()) : null;
-            BrokerIds isr = leader == null ? was.isr()
-                    : nextIsr(was, leader.isAsyncTopic(topic.id()), partitions.eligibility());
+            if (!was.isr().contains(brokerId))
+                return null;
+            BrokerIds isr = nextIsr(was, broker.isAsyncTopic(topic.id()), partitions.eligibility());
             return isr.equals(was.isr()) ? null
                     : partitions.record(topic, partition, was, RequestedChange.none(was).withIsr(isr));
         });
     }
 
     private BrokerIds nextIsr(PartitionImage was, boolean isAsync, ReplicaEligibility eligibility) {
-        // A leader removes a silent follower itself when writers wait for it, but not when only readers do.
+        // A leader removes a silent follower itself only when writers wait for it, and late on a busy machine.
         if (was.leader() != brokerId)
-            return isAsync && responsive.contains(was.leader()) ? was.isr().minus(brokerId) : was.isr();
+            return responsive.contains(was.leader()) ? was.isr().minus(brokerId) : was.isr();
         if (isAsync) {
             kept++;
             return was.isr();

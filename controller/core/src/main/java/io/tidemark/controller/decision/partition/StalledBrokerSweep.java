@@ -32,15 +32,18 @@ public final class StalledBrokerSweep extends BrokerSweep {
     private final Predicate<TopicPartition> isStalled;
     private final Successors successors;
     private final boolean staysUnfenced;
+    private final boolean keepsAsyncTopics;
     private int moved;
     private boolean isStillNeeded;
 
+    /** @param keepsAsyncTopics whether the broker stays the leader of its {@link BrokerImage#asyncTopics} */
     public StalledBrokerSweep(int brokerId, long brokerEpoch, Predicate<TopicPartition> isStalled,
-            Successors successors, boolean staysUnfenced) {
+            Successors successors, boolean staysUnfenced, boolean keepsAsyncTopics) {
         super(brokerId, brokerEpoch);
         this.isStalled = isStalled;
         this.successors = successors;
         this.staysUnfenced = staysUnfenced;
+        this.keepsAsyncTopics = keepsAsyncTopics;
     }
 
     @Override
@@ -50,16 +53,17 @@ public final class StalledBrokerSweep extends BrokerSweep {
                 (topic, partition,
                         was) -> was.isr().contains(brokerId)
                                 && isStalled.test(new TopicPartition(topic.name(), partition))
-                                        ? visit(partitions, topic, partition, was) : null);
+                                        ? visit(broker, partitions, topic, partition, was) : null);
     }
 
-    private @Nullable MetadataRecord visit(PartitionDecisions partitions, TopicImage topic, int partition,
+    private @Nullable MetadataRecord visit(BrokerImage broker, PartitionDecisions partitions, TopicImage topic, int partition,
             PartitionImage was) {
         List<Integer> working = was.isr().toList().stream()
                 .filter(id -> successors.working().contains(id) && partitions.eligibility().mayLead(was, id))
                 .toList();
         boolean areEnough = working.size() >= partitions.minInsyncReplicas(topic, was);
-        boolean isReplaceable = working.stream().anyMatch(successors.better()::contains)
+        boolean isKept = keepsAsyncTopics && was.leader() == brokerId && broker.isAsyncTopic(topic.id());
+        boolean isReplaceable = !isKept && working.stream().anyMatch(successors.better()::contains)
                 && (successors.isLasting() || areEnough);
         isStillNeeded |= !isReplaceable;
         if (!isReplaceable)

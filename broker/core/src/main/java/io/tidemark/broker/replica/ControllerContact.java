@@ -2,8 +2,10 @@ package io.tidemark.broker.replica;
 
 import io.tidemark.common.port.Clock;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * Tracks when the controllers last received a request of this broker for certain: the time at which it sent the last
@@ -17,6 +19,12 @@ public final class ControllerContact {
      */
     static final int TAKE_OVER_MS = 150;
 
+    /** The longest session that slow heartbeats lead to, in milliseconds; the controllers extend none further. */
+    static final int MAX_SLOW_SESSION_MS = 9_000;
+
+    /** One heartbeat is in flight at a time, so the last answered one was sent up to two round trips ago. */
+    private static final int ROUND_TRIPS_PER_SESSION = 3;
+
     private final Clock clock;
     private final long expiresAfterNanos;
     private final long halfSessionNanos;
@@ -24,7 +32,14 @@ public final class ControllerContact {
     /** For each registered broker that has fetched during a long silence, when its next fetch is overdue. */
     private final Map<Integer, Long> fetchOverdueNanos = new ConcurrentHashMap<>();
 
+    /** For each registered broker that has fetched since half of the session was over, when it last did. */
+    private final Map<Integer, Long> lastFetchNanos = new ConcurrentHashMap<>();
+
+    /** The partitions led here whose clients were sent away since the last response. */
+    private final Set<TopicIdPartition> redirected = ConcurrentHashMap.newKeySet();
+
     private volatile long lastAnsweredNanos;
+    private volatile long slowSessionNanos;
     private volatile boolean hasResponse;
 
     /** @param sessionMs the session timeout after which the controllers fence a silent broker */
@@ -40,13 +55,24 @@ public final class ControllerContact {
      * @param sentNanos when the request was sent, by the monotonic clock
      */
     public void onResponse(long sentNanos) {
+        // A slow response counts only if its heartbeat was late too, which makes the controllers extend the session.
+        long roundTripNanos = hasResponse
+                ? Math.min(clock.monotonicNanos() - sentNanos, sentNanos - lastAnsweredNanos)
+                : 0;
+        slowSessionNanos = Math.min(ROUND_TRIPS_PER_SESSION * roundTripNanos,
+                TimeUnit.MILLISECONDS.toNanos(MAX_SLOW_SESSION_MS));
         lastAnsweredNanos = sentNanos;
         hasResponse = true;
         fetchOverdueNanos.clear();
+        lastFetchNanos.clear();
+        redirected.clear();
     }
 
     /** Records the fetch of a follower, which sends the next one once this has waited for {@code maxWaitMs}. */
     void onFollowerFetch(int brokerId, int maxWaitMs) {
+        if (!isSessionHalfOver())
+            return;
+        lastFetchNanos.put(brokerId, clock.monotonicNanos());
         if (isLongSilent())
             fetchOverdueNanos.merge(brokerId,
                     clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs) + expiresAfterNanos,
@@ -57,6 +83,22 @@ public final class ControllerContact {
     boolean isStillFollowedBy(int brokerId) {
         Long overdueNanos = fetchOverdueNanos.get(brokerId);
         return overdueNanos != null && clock.monotonicNanos() < overdueNanos;
+    }
+
+    /**
+     * Returns whether the session has expired, and a follower's next fetch is late by half a session.
+     *
+     * @param fetchWaitMs how long the fetch of an idle follower waits
+     */
+    boolean hasLostFollower(int brokerId, int fetchWaitMs) {
+        long lastNanos = lastFetchNanos.getOrDefault(brokerId, lastAnsweredNanos + halfSessionNanos);
+        long allowedNanos = TimeUnit.MILLISECONDS.toNanos(fetchWaitMs) + halfSessionNanos;
+        return clock.monotonicNanos() - lastNanos > allowedNanos && isSessionExpired();
+    }
+
+    /** Returns the modifiable set of partitions whose clients were sent away; each response empties it. */
+    Set<TopicIdPartition> redirected() {
+        return redirected;
     }
 
     /** Returns whether the session expired so long ago that the followers would have learned of a fencing. */
@@ -84,8 +126,14 @@ public final class ControllerContact {
         return hasResponse && clock.monotonicNanos() - lastAnsweredNanos > halfSessionNanos;
     }
 
+    /** As {@link #silentMs}, but 0 as long as steadily slow heartbeats explain the silence. */
+    long unexplainedSilenceMs() {
+        return hasResponse && clock.monotonicNanos() - lastAnsweredNanos <= slowSessionNanos ? 0 : silentMs();
+    }
+
     /** Returns whether the controllers may have fenced this broker and elected other leaders by now. */
     public boolean isSessionExpired() {
-        return hasResponse && clock.monotonicNanos() - lastAnsweredNanos > expiresAfterNanos;
+        return hasResponse
+                && clock.monotonicNanos() - lastAnsweredNanos > Math.max(expiresAfterNanos, slowSessionNanos);
     }
 }

@@ -10,6 +10,7 @@ import io.netty.channel.unix.UnixChannel;
 import io.netty.util.AttributeKey;
 import io.tidemark.broker.net.affinity.ConnectionShard;
 import java.io.IOException;
+import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SocketChannel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,7 +72,8 @@ public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
             else if (channel instanceof AbstractNioChannel nio
                     && nio.unsafe().ch() instanceof SocketChannel socket)
                 socket.shutdownOutput();
-        } catch (IOException e) {
+        } catch (IOException | NotYetConnectedException e) {
+            // Netty reports a connection that the client has reset as not yet connected.
             LOG.debug("Failed to shut down {}: {}", channel, e.toString());
         }
     }

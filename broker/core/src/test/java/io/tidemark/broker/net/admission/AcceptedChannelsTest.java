@@ -78,6 +78,22 @@ class AcceptedChannelsTest {
     }
 
     @Test
+    void clientThatHasResetItsConnectionDuringTheStallIsNoError() throws IOException {
+        try (Socket gone = connect()) {
+            assertThat(gone.getInputStream().read()).isEqualTo(GREETING);
+            Semaphore blocked = new Semaphore(0);
+            shards.shard(0).execute(() -> {
+                blocked.release();
+                mayContinue.acquireUninterruptibly();
+            });
+            blocked.acquireUninterruptibly();
+            gone.setSoLinger(true, 0);
+        }
+        var suspended = acceptor.eventLoops().submit(() -> accepted.suspend(_ -> true, false));
+        assertThat(suspended.awaitUninterruptibly().cause()).isNull();
+    }
+
+    @Test
     void clientsOfAStuckShardAreSentAwayUntilItContinues() throws IOException {
         try (Socket served = connect()) {
             assertThat(served.getInputStream().read()).isEqualTo(GREETING);

@@ -118,7 +118,8 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public boolean redirectIfIsolated(TopicIdPartition partition) {
-        if (contact == null || !contact.isSessionExpired() || !isIsolatedLeaderOf(partition))
+        if (contact == null || !contact.isSessionExpired() || !isIsolatedLeaderOf(partition)
+                || survivesShortOutage(partition))
             return false;
         contact.redirected().add(partition);
         return true;

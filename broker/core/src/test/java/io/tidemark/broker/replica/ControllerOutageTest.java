@@ -73,8 +73,10 @@ class ControllerOutageTest {
         TopicIdPartition partition = new TopicIdPartition(TOPIC, 0, "t");
         scheduler.runForMs(9_000, 100);
         assertThat(images.survivesShortOutage(partition)).isTrue();
+        assertThat(images.redirectIfIsolated(partition)).isFalse();
         scheduler.runForMs(ControllerContact.TAKE_OVER_MS, 100);
         assertThat(images.survivesShortOutage(partition)).isFalse();
+        assertThat(images.redirectIfIsolated(partition)).isTrue();
     }
 
     @Test

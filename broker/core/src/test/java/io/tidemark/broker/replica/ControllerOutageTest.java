@@ -67,6 +67,19 @@ class ControllerOutageTest {
     }
 
     @Test
+    void leaderOfAnAsyncTopicExpectsToStayForNineSeconds() {
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        images.set(images.get().replay(List.of(Events.asyncTopics(1, 10, List.of(TOPIC))), 9).after());
+        TopicIdPartition partition = new TopicIdPartition(TOPIC, 0, "t");
+        scheduler.runForMs(9_000, 100);
+        assertThat(images.survivesShortOutage(partition)).isTrue();
+        assertThat(images.redirectIfIsolated(partition)).isFalse();
+        scheduler.runForMs(ControllerContact.TAKE_OVER_MS, 100);
+        assertThat(images.survivesShortOutage(partition)).isFalse();
+        assertThat(images.redirectIfIsolated(partition)).isTrue();
+    }
+
+    @Test
     void onlyTheSoleReplicaNeedsNoFollower() {
         lead(Events.partition(TOPIC, 0, 1, 2).clearIsr().addIsr(1));
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isTrue();

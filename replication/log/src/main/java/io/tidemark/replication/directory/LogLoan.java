@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lends a log from its shard to an I/O thread, which may block, to truncate it. The shard creates the loan while no
- * flush of the log runs, reads only the log's offsets meanwhile, and ends it with {@link #takeBack}; in between one I/O
- * thread uses the log, with scratch memory and open files of its own. After a failure the log is offline, and must
- * still be taken back.
+ * flush of the log runs, reads only the log's offsets and size meanwhile, and ends it with {@link #takeBack}; in between
+ * one I/O thread uses the log, with scratch memory and open files of its own. After a failure the log is offline, and
+ * must still be taken back.
  */
 public final class LogLoan {
     /** The maximal number of segments that the I/O thread keeps open. */
@@ -27,6 +27,7 @@ public final class LogLoan {
         this.log = log;
         this.owner = log.owner();
         log.transferTo(owner.forTask(OPEN_SEGMENTS));
+        log.setStatusFrozen(true);
     }
 
     /** Truncates the log, as {@link LogDirectory#truncate}. On the I/O thread. */
@@ -43,6 +44,7 @@ public final class LogLoan {
 
     /** Returns the log to its shard. On its shard. */
     public void takeBack() {
+        log.setStatusFrozen(false);
         log.transferTo(owner);
     }
 }

@@ -37,11 +37,14 @@ import org.jspecify.annotations.Nullable;
  * goes offline. Damage in a log's bytes is not such a failure: it is part of a read's result.
  */
 public final class PartitionLog {
+    private record FrozenStatus(long sizeInBytes, long lastStableOffset) {}
+
     private final LogParts parts;
     private final OffsetBounds offsets;
     private final LogAvailability availability;
     private final LogAppender appender;
     private LogConfig config;
+    private @Nullable FrozenStatus frozen;
     private volatile @Nullable Uuid topicId;
 
     /** Creates a log whose offsets and producers the caller restores. */
@@ -110,7 +113,8 @@ public final class PartitionLog {
 
     /** The offset below which a reader of committed records may read (KIP-98). */
     public long lastStableOffset() {
-        return parts.producers().lastStableOffset();
+        return frozen == null ? parts.producers().lastStableOffset()
+                : Math.min(highWatermark(), Math.max(logStartOffset(), frozen.lastStableOffset()));
     }
 
     /** The latest leader epoch, or {@link OffsetAndEpoch#NO_EPOCH}. */
@@ -199,7 +203,12 @@ public final class PartitionLog {
 
     /** The size of all segments. */
     public long sizeInBytes() {
-        return sizeFrom(0);
+        return frozen == null ? sizeFrom(0) : frozen.sizeInBytes();
+    }
+
+    /** While frozen, the size and the last stable offset do not read the structures that a truncation changes. */
+    public void setStatusFrozen(boolean isFrozen) {
+        frozen = isFrozen ? new FrozenStatus(sizeInBytes(), lastStableOffset()) : null;
     }
 
     /** The size of all closed segments with records from an offset on. */

@@ -7,6 +7,7 @@ import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.replication.request.PartitionFetch;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** Reads the configs of share groups from the metadata. Thread-safe. */
 final class ShareGroupConfigs implements ShareGroupRules {
@@ -52,8 +53,11 @@ final class ShareGroupConfigs implements ShareGroupRules {
     @Override
     public OffsetQuery begin(String groupId, long wallMs) {
         String reset = values.get(groupId, ShareKeys.SHARE_AUTO_OFFSET_RESET);
-        if (reset.startsWith(BY_DURATION))
-            return at(Math.max(0, wallMs - Duration.parse(reset.substring(BY_DURATION.length())).toMillis()));
+        if (reset.startsWith(BY_DURATION)) {
+            Duration age = Duration.parse(reset.substring(BY_DURATION.length()));
+            // Unlike toMillis(), this conversion does not throw on overflow.
+            return at(Math.max(0, wallMs - TimeUnit.MILLISECONDS.convert(age)));
+        }
         return reset.equals("earliest") ? at(OffsetQuery.EARLIEST) : LATEST;
     }
 

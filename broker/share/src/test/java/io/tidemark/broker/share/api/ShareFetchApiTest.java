@@ -20,6 +20,7 @@ import io.tidemark.common.port.StateKind;
 import io.tidemark.common.quota.QuotaKind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -125,6 +126,13 @@ class ShareFetchApiTest {
 
     private static Errors error(ShareFetchResponseData response) {
         return Errors.forCode(response.errorCode());
+    }
+
+    @Test
+    void aResetByAnEndlessDurationStartsAtTheFirstRecord() throws Exception {
+        broker.resetShareGroups("group", "by_duration:" + ChronoUnit.FOREVER.getDuration());
+        produce(1);
+        assertThat(acquired(fetch(request("one", 0)))).containsExactly("0-1 x 1");
     }
 
     @Test

@@ -70,7 +70,7 @@ final class SourceRecords {
     }
 
     private void locate(Partition partition, RecordCopier.Wanted wanted, Consumer<Result> callback) {
-        if (partition.isOffline() || partition.log().isOffline() || partition.log().isHeld()) {
+        if (partition.isOffline() || partition.log().isOffline() || partition.isLogHeld()) {
             callback.accept(new Result.Unavailable());
             return;
         }

@@ -110,7 +110,7 @@ final class DeadLetterFixture {
     private final SimulatedDisk remoteDisk = new SimulatedDisk(2);
     final FaultyStore remote = new FaultyStore(openStore(), 1);
     private final MetadataCache images;
-    private final ReplicaHost replicas;
+    final ReplicaHost replicas;
     final DeadLetterWriter writer;
     final Queue<Sent> sent = new ArrayDeque<>();
 

@@ -10,11 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.request.LeaderResponse;
 import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SeededRandomness;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -91,6 +96,24 @@ class DeadLetterWriterTest {
     }
 
     // ---- contents
+
+    @Test
+    void aCopyThatOutlastsItsLeaderDoesNotReadALogThatIsBeingTruncated() {
+        appendWords(0, "a");
+        appendWords(0, "b");
+        fixture.lead(OTHER, SOURCE, 0);
+        List<SourceRecords.Result> results = new ArrayList<>();
+
+        fixture.on(SOURCE, 0, partition -> {
+            partition.fetching().fetched(Objects.requireNonNull(partition.fetching().nextFetch()),
+                    new LeaderResponse(Errors.NONE, 1, 0, new EpochEndOffset(0, 1), ByteBuffer.allocate(0)));
+            assertThat(partition.isLogHeld()).isTrue();
+            new SourceRecords(fixture.replicas, Runnable::run).read(partition.id(),
+                    new RecordCopier.Wanted(0, 0, 1_000, 1_000), results::add);
+        });
+
+        assertThat(results).containsExactly(new SourceRecords.Result.Unavailable());
+    }
 
     @Test
     void aRecordThatIsNotCachedIsCopiedOnceAfterItsLoad() {

@@ -102,13 +102,19 @@ final class SharePartition {
         StateWriter writer = new StateWriter(id, log, ports, found, records, new StateWriter.Callbacks(
                 this::changed, this::wake, this::endIfIdle, () -> end(Errors.NOT_LEADER_OR_FOLLOWER)));
         state = new State.Open(records, writer);
-        // If the log has lost its end, what is stored for these offsets must not count for the records that get them.
-        if (!found.batches().isEmpty()
-                && log.read(records.endOffset(), 1, 1, false) instanceof OutOfRange range
-                && range.logEndOffset() < records.endOffset())
-            records.lostFrom(range.logEndOffset());
+        if (!found.batches().isEmpty())
+            resetBeyondLogEnd(records);
         writer.writeDeadLetters(records.archiving());
         wake();
+    }
+
+    /** If the log has lost its end, what is stored for these offsets must not count for the records that get them. */
+    private void resetBeyondLogEnd(InFlightRecords records) {
+        SourceLog.ReadResult next = log.read(records.endOffset(), 1, 1, false);
+        if (next instanceof Found found)
+            found.region().release();
+        else if (next instanceof OutOfRange range && range.logEndOffset() < records.endOffset())
+            records.lostFrom(range.logEndOffset());
     }
 
     // ---- sessions

@@ -75,7 +75,7 @@ final class ModelSourceLog {
 
     /** What one leader knows. */
     final class View implements SourceLog {
-        private final SharedFile file = emptyFile();
+        final SharedFile file = emptyFile();
         private final int leaderEpoch;
         private Runnable listener = () -> {};
         private boolean isCutOff;

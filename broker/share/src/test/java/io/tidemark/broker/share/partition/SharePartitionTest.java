@@ -4,6 +4,7 @@ import static io.tidemark.broker.share.partition.AcknowledgeType.ACCEPT;
 import static io.tidemark.broker.share.partition.AcknowledgeType.REJECT;
 import static io.tidemark.broker.share.partition.AcknowledgeType.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.tidemark.broker.share.DeadLetters.GivenUp;
@@ -126,6 +127,18 @@ class SharePartitionTest implements ShareGroupRules {
         open(1, 512);
         assertThat(consumeWithCrashAt(0)).containsExactly(512L, 512L, 512L, 512L, 512L, 256L, 128L, 64L, 32L,
                 1L);
+    }
+
+    @Test
+    void loadingRecordsInFlightKeepsNoFileOpen() {
+        store.write(ID,
+                new StateUpdate(1, 0, 0, 0, List.of(new StateBatch(0, 9, DeliveryState.AVAILABLE, 1))),
+                _ -> {});
+        open(2, 10);
+
+        leader.file.release();
+
+        assertThatIllegalStateException().isThrownBy(leader.file::retain).withMessageContaining("last release");
     }
 
     @Test

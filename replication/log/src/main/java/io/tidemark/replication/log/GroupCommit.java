@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.util.concurrent.Executor;
@@ -21,6 +22,12 @@ public final class GroupCommit {
     /** The maximal delay of a timer in milliseconds; for a longer one it is set again. */
     private static final long MAX_TIMER_MS = 86_400_000;
 
+    /** How many segments a leader may close during one long flush. */
+    static final int MAX_ROLLS = 2_048;
+
+    /** The same while expired segments stay because they are not flushed. */
+    static final int MAX_ROLLS_BEYOND_RETENTION = 16;
+
     private final PartitionLog log;
     private final Shard shard;
     private final Executor io;
@@ -28,6 +35,10 @@ public final class GroupCommit {
     private final Runnable onFailed;
     private final LongUnaryOperator untilCheckMs;
     private Shard.@Nullable Timer timer;
+
+    /** Sets the pace of rolls. It stays during the first slice of a flush that follows directly. */
+    private @Nullable SlicedFlush sliced;
+
     private boolean running;
     private boolean retrying;
     private @Nullable Runnable whenStopped;
@@ -91,6 +102,17 @@ public final class GroupCommit {
         return running;
     }
 
+    /**
+     * Returns whether appends should wait, because they close segments faster than the disk flushes them. A follower
+     * may close twice as many as a leader, so that the leader sets the pace if their disks are alike.
+     */
+    public boolean isOutpaced(boolean isLeader) {
+        if (sliced == null || !running)
+            return false;
+        int quota = log.parts().retention().awaitsFlush() ? MAX_ROLLS_BEYOND_RETENTION : MAX_ROLLS;
+        return sliced.isOutpaced(log.parts().unsynced().snapshotCount(), isLeader ? quota : 2 * quota);
+    }
+
     /** Allows flushes again after {@link #stop}. */
     public void resume() {
         whenStopped = null;
@@ -123,12 +145,33 @@ public final class GroupCommit {
     }
 
     private void run(LogFlush flush) {
+        Clock clock = log.owner().clock();
+        long startMs = clock.monotonicMs();
         try {
-            flush.run();
-            shard.execute(() -> succeeded(flush));
+            if (flush.runFirstSlice(TimeSlice.begin(clock)))
+                shard.execute(() -> succeededAtOnce(flush));
+            else
+                shard.execute(() -> continueInSlices(flush, startMs));
         } catch (IOException e) {
             shard.execute(() -> failed(e));
         }
+    }
+
+    private void succeededAtOnce(LogFlush flush) {
+        sliced = null;
+        succeeded(flush);
+    }
+
+    private void continueInSlices(LogFlush flush, long startMs) {
+        sliced = new SlicedFlush(flush, shard, io, log.owner().clock(), startMs, failure -> {
+            if (failure == null)
+                succeeded(flush);
+            else
+                failed(failure);
+            if (!running)
+                sliced = null;
+        });
+        sliced.start();
     }
 
     private void succeeded(LogFlush flush) {

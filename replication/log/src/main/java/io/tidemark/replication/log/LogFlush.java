@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +30,13 @@ import org.jspecify.annotations.Nullable;
  * these files.
  */
 public final class LogFlush {
+    /** Three of a closed segment's five syncs are for its files, and two for its snapshot. */
+    private static final double SHARE_OF_FILES = 0.6;
+
     private final Disk disk;
     private final Path directory;
-    private final List<Path> closedFiles;
+    private final FlushStage<Path> closedFiles;
+    private final FlushStage<PendingSnapshot> snapshots;
     private final Covered changes;
     private final @Nullable String abortedCounts;
     private final @Nullable SharedFile active;
@@ -46,7 +51,8 @@ public final class LogFlush {
             @Nullable String abortedCounts, long upTo, ProducerStates producers) {
         this.disk = files.environment().disk();
         this.directory = files.directory();
-        this.closedFiles = closedFiles;
+        this.closedFiles = new FlushStage<>(closedFiles, this::forceIfThere);
+        this.snapshots = new FlushStage<>(oneForEachOffset(changes.snapshots()), this::write);
         this.changes = changes;
         this.abortedCounts = abortedCounts;
         this.active = active;
@@ -76,8 +82,8 @@ public final class LogFlush {
     /** Runs the flush, once; blocks. On any thread. */
     public void run() throws IOException {
         try {
-            for (Path file : closedFiles) forceIfThere(file);
-            writeSnapshots();
+            closedFiles.run(TimeSlice.ENDLESS);
+            snapshots.run(TimeSlice.ENDLESS);
             for (var each : replacements().entrySet()) each.getKey().write(each.getValue());
             if (active != null)
                 active.file().force();
@@ -88,17 +94,61 @@ public final class LogFlush {
         }
     }
 
+    /**
+     * As {@link #run}, but a flush of several closed segments stops after a slice. Its {@link #currentStage}s and then
+     * {@link #run} do the rest.
+     *
+     * @return whether the flush is complete
+     */
+    boolean runFirstSlice(BooleanSupplier isSliceOver) throws IOException {
+        if (rolls() > 1) {
+            try {
+                for (FlushStage<?> stage = currentStage(); stage != null; stage = currentStage()) {
+                    stage.run(isSliceOver);
+                    if (isSliceOver.getAsBoolean())
+                        return false;
+                }
+            } catch (IOException e) {
+                release();
+                throw e;
+            }
+        }
+        run();
+        return true;
+    }
+
+    /** The first incomplete stage, or null. No snapshot is written before the records that it covers are on disk. */
+    @Nullable
+    FlushStage<?> currentStage() {
+        if (!closedFiles.isComplete())
+            return closedFiles;
+        return snapshots.isComplete() ? null : snapshots;
+    }
+
+    /** The completed part of the stages, from 0 to 1. */
+    double progress() {
+        return SHARE_OF_FILES * closedFiles.progress() + (1 - SHARE_OF_FILES) * snapshots.progress();
+    }
+
+    /** The number of rolls that it covers; each has left a snapshot. */
+    int rolls() {
+        return changes.snapshots().size();
+    }
+
     void release() {
         if (active != null)
             active.release();
     }
 
-    /** Encodes one snapshot at a time, and one for each offset: a log may be rolled and closed at the same one. */
-    private void writeSnapshots() throws IOException {
+    /** A log may be rolled and closed at the same offset. */
+    private static List<PendingSnapshot> oneForEachOffset(List<PendingSnapshot> pending) {
         Map<Long, PendingSnapshot> byOffset = new LinkedHashMap<>();
-        changes.snapshots().forEach(snapshot -> byOffset.put(snapshot.offset(), snapshot));
-        for (PendingSnapshot snapshot : byOffset.values())
-            new ProducerSnapshots(disk, directory).write(snapshot.offset(), snapshot.encode());
+        pending.forEach(snapshot -> byOffset.put(snapshot.offset(), snapshot));
+        return List.copyOf(byOffset.values());
+    }
+
+    private void write(PendingSnapshot snapshot) throws IOException {
+        new ProducerSnapshots(disk, directory).write(snapshot.offset(), snapshot.encode());
     }
 
     /** The small files to replace. */

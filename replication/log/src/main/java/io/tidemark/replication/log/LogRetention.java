@@ -36,6 +36,8 @@ final class LogRetention {
     /** The offset below which everything is known to be in remote storage; 0 unless this replica leads. */
     private long copiedUpTo;
 
+    private boolean awaitsFlush;
+
     LogRetention(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, OffsetBounds offsets,
             UnsyncedChanges unsynced, LogProducers producers, LogAppender appender,
             Supplier<LogConfig> config) {
@@ -60,11 +62,17 @@ final class LogRetention {
         int old = mustBeCopied() ? 0 : olderThan(retention, nowMs);
         int large = mustBeCopied() ? 0 : beyondSize(retention);
         int expired = Math.max(deleted, Math.max(old, large));
+        awaitsFlush = expired > 0 && segments.get(expired).baseOffset() > durableUpTo();
         int n = Math.min(Math.max(expired, copied(nowMs)), removable());
         if (n == 0)
             return deletionOf(List.of());
         return removeFirst(n, n <= deleted ? belowStart()
                 : n <= old ? tooOld(n) : n <= expired ? tooLarge() : "they are in remote storage");
+    }
+
+    /** Whether the last {@link #apply} has found expired segments that were not flushed. */
+    boolean awaitsFlush() {
+        return awaitsFlush;
     }
 
     /**

@@ -7,9 +7,11 @@ import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.TransactionIndex;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Deletes the files of removed segments in two steps: {@link #mark} renames them, so that a restart does not load them;
@@ -26,9 +28,10 @@ public final class SegmentDeletion {
     private final SegmentFiles files;
     private final List<Long> baseOffsets;
     private final long deletedBelow;
-    private final List<Path> marked = new ArrayList<>();
+    private final Queue<Path> marked = new ArrayDeque<>(0);
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean done;
+    private int markedSegments;
 
     /** Prepares the deletion of a log's last segments, or of all. */
     SegmentDeletion(SegmentFiles files, List<Segment> segments) {
@@ -54,16 +57,34 @@ public final class SegmentDeletion {
      * may have the names then.
      */
     public void mark() throws IOException {
+        if (start())
+            markRemaining(TimeSlice.ENDLESS);
+    }
+
+    /** As {@link #mark}, for one {@link TimeSlice}. The caller repeats it until it returns true. */
+    public boolean markSlice(BooleanSupplier isSliceOver) throws IOException {
+        return (markedSegments == 0 && !start()) || markRemaining(isSliceOver);
+    }
+
+    private boolean start() throws IOException {
         if (!started.compareAndSet(false, true))
-            return;
+            return false;
         if (deletedBelow > 0 && !isEmpty())
             files.deletionMarker().advanceTo(deletedBelow);
-        for (long baseOffset : baseOffsets) {
+        return true;
+    }
+
+    private boolean markRemaining(BooleanSupplier isSliceOver) throws IOException {
+        while (markedSegments < baseOffsets.size()) {
+            long baseOffset = baseOffsets.get(markedSegments++);
             mark(files.path(baseOffset, SegmentFiles.LOG));
             disk.syncDirectory(files.directory());
             for (String suffix : OTHER_SUFFIXES) mark(files.path(baseOffset, suffix));
+            if (isSliceOver.getAsBoolean())
+                break;
         }
-        done = true;
+        done = markedSegments == baseOffsets.size();
+        return done;
     }
 
     /** Whether the names are free, or will never be touched. */
@@ -94,7 +115,16 @@ public final class SegmentDeletion {
 
     /** Deletes the renamed files. */
     public void remove() throws IOException {
-        for (Path path : marked) disk.delete(path);
-        marked.clear();
+        removeSlice(TimeSlice.ENDLESS);
+    }
+
+    /** As {@link #remove}, for one {@link TimeSlice}. The caller repeats it until it returns true. */
+    public boolean removeSlice(BooleanSupplier isSliceOver) throws IOException {
+        while (!marked.isEmpty()) {
+            disk.delete(marked.remove());
+            if (isSliceOver.getAsBoolean())
+                break;
+        }
+        return marked.isEmpty();
     }
 }

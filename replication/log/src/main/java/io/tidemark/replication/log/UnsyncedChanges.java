@@ -95,6 +95,10 @@ final class UnsyncedChanges {
         snapshots.add(new PendingSnapshot(offset, states));
     }
 
+    int snapshotCount() {
+        return snapshots.size();
+    }
+
     boolean hasSnapshots() {
         return !snapshots.isEmpty();
     }

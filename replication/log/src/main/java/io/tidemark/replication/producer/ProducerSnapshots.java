@@ -17,7 +17,8 @@ import java.util.function.LongPredicate;
  * clean shutdown, at the log end offset. One at the base offset of a segment is kept as long as the segment, so that a
  * truncation replays at most one segment; of the others only the newest is useful.
  *
- * <p>Keeps nothing in memory; each method lists the directory, and blocks. Used by one thread at a time.
+ * <p>Keeps nothing in memory; each method lists the directory, and blocks. Used by one thread at a time, except that
+ * several may write different snapshots.
  *
  * @param disk the disk that the directory is on
  * @param directory the partition's directory

@@ -51,7 +51,7 @@ public final class ReplicaFetching {
             return 0;
         if (!follower.hasRoom())
             return Follower.ROOM_CHECK_MS;
-        return Math.max(local.diskShare().delayMs(),
+        return Math.max(local.appendDelayMs(false),
                 follower.isBehind() ? traffic.throttle().fetchDelayMs() : 0);
     }
 

@@ -57,7 +57,7 @@ final class DeletionQueue implements LogJob {
     }
 
     private void markFirst() {
-        context.onIo(queued.element().deletion()::mark, this::onMarked);
+        context.onIoInSlices(queued.element().deletion()::markSlice, this::onMarked);
     }
 
     private void onMarked(@Nullable IOException failure) {

@@ -3,9 +3,11 @@ package io.tidemark.replication.replica;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.log.TimeSlice;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,12 @@ public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimit
     /** Work that may block, for an I/O thread. */
     public interface BlockingWork {
         void run() throws IOException;
+    }
+
+    /** Blocking work that can stop after a {@link TimeSlice}, and continue later. */
+    interface SlicedWork {
+        /** Returns whether the work is complete. */
+        boolean run(BooleanSupplier isSliceOver) throws IOException;
     }
 
     /** Runs a task on an I/O thread, and submits it again later as long as the threads reject it. */
@@ -35,6 +43,32 @@ public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimit
             IOException failure = failureOf(work);
             shard.execute(() -> then.accept(failure));
         });
+    }
+
+    /** As {@link #onIo(BlockingWork, Consumer)}, but the tasks that wait for a thread run between the slices. */
+    void onIoInSlices(SlicedWork work, Consumer<@Nullable IOException> then) {
+        onIo(() -> runSlices(work, then));
+    }
+
+    private void runSlices(SlicedWork work, Consumer<@Nullable IOException> then) {
+        try {
+            while (!work.run(TimeSlice.begin(clock))) {
+                if (tryQueue(() -> runSlices(work, then)))
+                    return;
+            }
+            shard.execute(() -> then.accept(null));
+        } catch (IOException e) {
+            shard.execute(() -> then.accept(e));
+        }
+    }
+
+    private boolean tryQueue(Runnable task) {
+        try {
+            io.execute(task);
+            return true;
+        } catch (RejectedExecutionException fullOrClosed) {
+            return false;
+        }
     }
 
     private static @Nullable IOException failureOf(BlockingWork work) {

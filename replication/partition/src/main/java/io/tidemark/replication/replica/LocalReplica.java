@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * {@code flush.messages=1} that is the flushed part of the log, else the written part. Owned by the shard.
  */
 public final class LocalReplica {
+    /** How often a replica that is ahead of its flush checks whether it may append again. */
+    private static final long ROLL_CHECK_MS = 10;
+
     private final JobContext context;
     private final TopicIdPartition id;
     private final String originalName;
@@ -191,6 +194,11 @@ public final class LocalReplica {
 
     DeletionQueue deletions() {
         return deletions;
+    }
+
+    /** As {@link DiskShare#delayMs}, and also delays a replica that closes segments faster than they are flushed. */
+    public long appendDelayMs(boolean isLeader) {
+        return Math.max(diskShare.delayMs(), flushes.isOutpaced(isLeader) ? ROLL_CHECK_MS : 0);
     }
 
     public DiskShare diskShare() {

@@ -112,7 +112,7 @@ public final class LogTrimming {
             return;
         PartitionLog log = local.log();
         long delayMs = local.room() == Room.FOR_ALL ? log.config().fileDeleteDelayMs() : 0;
-        Runnable remove = () -> context.onIo(deletion::remove, unlessFailed(log, () -> {}));
+        Runnable remove = () -> context.onIoInSlices(deletion::removeSlice, unlessFailed(log, () -> {}));
         local.deletions().add(deletion, unlessFailed(log, () -> context.shard().schedule(delayMs, remove)));
     }
 

@@ -20,6 +20,7 @@ final class BrokerHeartbeatState {
     private long saidEndOffset = NO_HEARTBEAT;
     private long mustReach;
     private boolean hadContact;
+    private boolean isExtended;
     private @Nullable CallerConnection connection;
 
     BrokerHeartbeatState(int brokerId, long brokerEpoch, long mustReach, long nowNanos) {
@@ -64,15 +65,16 @@ final class BrokerHeartbeatState {
         return connection != null || !hadContact;
     }
 
-    /** Returns the time since the last heartbeat, if that came by the same connection; otherwise 0. */
+    /** Returns the time since the last heartbeat, if that came by the same connection and in the usual session; otherwise 0. */
     long gapMs(CallerConnection by, long nowNanos) {
-        return saidEndOffset != NO_HEARTBEAT && by.equals(connection)
+        return saidEndOffset != NO_HEARTBEAT && !isExtended && by.equals(connection)
                 ? TimeUnit.NANOSECONDS.toMillis(nowNanos - contactNanos) : 0;
     }
 
     void onContact(@Nullable CallerConnection by, long nowNanos) {
         connection = by;
         hadContact = true;
+        isExtended = false;
         contactNanos = nowNanos;
         suspectedNanos = NOT_SUSPECTED;
     }
@@ -101,6 +103,12 @@ final class BrokerHeartbeatState {
 
     long suspectedNanos() {
         return suspectedNanos;
+    }
+
+    /** Continues the session after its usual end. Such a silence is an outage, and no sign of a busy machine. */
+    void extendTo(long silenceNanos) {
+        isExtended = true;
+        suspectedNanos = contactNanos + silenceNanos;
     }
 
     /** @param fromNanos is in the future if the broker gets more time than its session */

@@ -77,7 +77,7 @@ final class BrokerHeartbeatTracker {
 
     /** Continues a session that has just expired, until its broker has been without contact for a longer time. */
     void extend(BrokerHeartbeatState expired, long longerNanos) {
-        expired.suspect(expired.contactNanos() + longerNanos);
+        expired.extendTo(longerNanos);
         byContact.putFirst(expired.brokerId(), expired);
     }
 

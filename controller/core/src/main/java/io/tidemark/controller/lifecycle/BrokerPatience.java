@@ -17,6 +17,9 @@ final class BrokerPatience {
     /** No session is extended beyond this, which is Kafka's default. */
     static final int MAX_SESSION_MS = 9_000;
 
+    /** For how long a stalled broker keeps its async topics: by then the requests of most writers have timed out. */
+    static final int MAX_ASYNC_STALL_MS = 30_000;
+
     /** A broker that has worked for this long no longer counts as flapping. */
     static final long FORGET_AFTER_MS = 60_000;
 
@@ -102,7 +105,7 @@ final class BrokerPatience {
 
     /** Returns whether a broker that has been stalled for this long keeps those topics while its others move. */
     boolean keepsAsyncTopics(long stalledMs) {
-        return !isSessionConfigured && stalledMs < asyncSessionMs();
+        return !isSessionConfigured && stalledMs < MAX_ASYNC_STALL_MS;
     }
 
     /** Returns how long a reported stall is tolerated. On average it began half an interval before it was noticed. */

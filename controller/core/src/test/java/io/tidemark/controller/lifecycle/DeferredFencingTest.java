@@ -36,6 +36,17 @@ class DeferredFencingTest {
     }
 
     @Test
+    void outageDoesNotCountAsALateHeartbeat() {
+        start(ONLY_CLICKS);
+        brokers.getFirst().hang();
+        fixture.runForMs(7_000);
+        brokers.getFirst().goOn();
+        brokers.getFirst().reportAsyncTopics(AsyncTopics.getDefaultInstance());
+        fixture.runForMs(1_000);
+        assertThat(msFromCutToFencing()).isLessThan(1_600L);
+    }
+
+    @Test
     void longCutEndsWithTheFencing() {
         start(ONLY_CLICKS);
         assertThat(msFromCutToFencing()).isBetween(8_750L, 9_100L);
@@ -78,10 +89,10 @@ class DeferredFencingTest {
     }
 
     @Test
-    void stuckBrokerKeepsThemAsLongAsASilentOne() {
+    void stuckBrokerKeepsThemUntilItsWritersTimeOut() {
         start(ONLY_CLICKS);
         getsStuck(2);
-        fixture.runForMs(8_500);
+        fixture.runForMs(29_500);
         assertThat(clicks(1).leaderEpoch()).isZero();
         assertThat(clicks(0).isr().toList()).containsExactly(1, 3);
         assertThat(fixture.msUntilFenced(2)).isBetween(1L, 1_000L);

@@ -18,7 +18,7 @@ public final class AsyncTopicsField {
     /** The most topics that are listed. */
     public static final int MAX_TOPICS = 1_000;
 
-    /** For how long a silent or stalled broker keeps these topics, which is Kafka's default session. */
+    /** For how long a silent broker keeps these topics, which is Kafka's default session. */
     public static final int SESSION_MS = 9_000;
 
     /** Precedes the tag of {@link LogEndField}, which must be added afterwards. */

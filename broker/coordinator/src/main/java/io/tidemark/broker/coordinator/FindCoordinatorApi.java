@@ -3,6 +3,7 @@ package io.tidemark.broker.coordinator;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.BrokerRetention;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.net.Responder;
@@ -59,6 +60,8 @@ public final class FindCoordinatorApi
     @Override
     public void handle(ApiRequest<FindCoordinatorRequestData> request,
             Responder<FindCoordinatorResponseData> responder) {
+        if (request.body().keyType() == CoordinatorType.TRANSACTION.id())
+            BrokerRetention.markTransactional(request.connection());
         ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
         boolean hasKeys = request.version() >= FIRST_WITH_KEYS;
         List<String> keys = hasKeys ? request.body().coordinatorKeys() : List.of(request.body().key());

@@ -30,6 +30,11 @@ public record ClusterView(ClusterImage image, String listenerName) {
         return image.brokers().all().stream().filter(each -> endpoint(each.id()).isPresent()).toList();
     }
 
+    /** Returns the brokers that have this listener, including fenced ones, in the order of their ids. */
+    public List<BrokerImage> registered() {
+        return image.brokers().all().stream().filter(each -> each.listener(listenerName).isPresent()).toList();
+    }
+
     /** Returns whether the broker is registered and not fenced, on whatever listener. */
     public boolean isAlive(int brokerId) {
         BrokerImage broker = image.brokers().broker(brokerId);

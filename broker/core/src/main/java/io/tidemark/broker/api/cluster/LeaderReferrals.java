@@ -3,6 +3,7 @@ package io.tidemark.broker.api.cluster;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.BrokerRetention;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -21,9 +22,6 @@ final class LeaderReferrals {
     /** One in so many responses on a connection has referrals, so a tool that asks once sees none. */
     static final int RESPONSES_PER_REFERRAL = 4;
 
-    /** Clients with this version of Metadata stop using a broker that the response leaves out. */
-    private static final short FIRST_THAT_DROPS_BROKERS = 13;
-
     private static final AttributeKey<Integer> STALE_RESPONSES = AttributeKey.valueOf("staleMetadataResponses");
 
     private LeaderReferrals() {}
@@ -31,7 +29,9 @@ final class LeaderReferrals {
     /** Counts a response, and names possible successors in place of its stale leaders if that is due. */
     static void addIfDue(MetadataResponseData response, ClusterView view, MetadataCache images,
             ApiRequest<?> request) {
-        if (request.version() >= FIRST_THAT_DROPS_BROKERS || !images.hasStaleLeaders())
+        boolean dropsThisBroker = request.version() >= BrokerRetention.FIRST_THAT_DROPS_BROKERS
+                && !BrokerRetention.isNeededBy(request);
+        if (dropsThisBroker || !images.hasStaleLeaders())
             return;
         Attribute<Integer> responses = request.connection().attribute(STALE_RESPONSES);
         int count = Objects.requireNonNullElse(responses.get(), 0) + 1;

@@ -5,6 +5,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
+import io.tidemark.broker.api.BrokerRetention;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.TopicNameChecks;
@@ -96,8 +97,8 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
             ApiRequest<MetadataRequestData> request) {
         List<BrokerImage> reachable = namesTopics(request) ? preferred(view, request) : view.reachable();
         response.setControllerId(controllerId(reachable, request));
-        for (BrokerImage each : reachable) {
-            Listener address = view.endpoint(each.id()).orElseThrow();
+        for (BrokerImage each : BrokerRetention.isNeededBy(request) ? view.registered() : reachable) {
+            Listener address = each.listener(view.listenerName()).orElseThrow();
             response.brokers().add(new MetadataResponseBroker().setNodeId(each.id())
                     .setHost(address.getHost())
                     .setPort(address.getPort())

@@ -4,6 +4,7 @@ import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.BrokerRetention;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.net.admission.AcceptedChannels;
 import io.tidemark.broker.peer.Peers;
@@ -87,6 +88,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             responder.respondNothing();
             return;
         }
+        if (request.body().transactionalId() != null)
+            BrokerRetention.markTransactional(request.connection());
         ProduceRequestState state = new ProduceRequestState(request, images, responder);
         if (state.openAppends().isEmpty()) {
             state.respond();

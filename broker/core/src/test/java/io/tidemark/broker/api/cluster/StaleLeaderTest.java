@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Checks what a broker returns about a partition that it leads by its metadata image, while it suspects that another
@@ -102,6 +106,50 @@ class StaleLeaderTest {
         assertThat(brokers(List.of(new MetadataRequestTopic().setName("clicks")))).contains(TestBroker.SELF);
         assertThat(brokers(List.of(new MetadataRequestTopic().setTopicId(clicks)))).contains(TestBroker.SELF);
         assertThat(brokers(List.of(new MetadataRequestTopic().setName("t")))).containsExactly(TestBroker.OTHER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "librdkafka, tx, 13, true", "confluent-kafka-python, tx, 13, true", "librdkafka, , 13, false",
+            "librdkafka, tx, 12, false", "apache-kafka-java, tx, 13, false" })
+    void onlyTransactionalLibrdkafkaKeepsStaleAndFencedBrokers(String software, @Nullable String transactionalId,
+            int version, boolean keeps) throws Exception {
+        try (RawClient client = producer(software, transactionalId)) {
+            assertThat(metadata(client, version).brokers().find(TestBroker.SELF) != null).isEqualTo(keeps);
+            ClusterImage image = broker.images.get();
+            broker.images.set(
+                    image.replay(List.of(Events.fenced(TestBroker.OTHER, 20)), image.endOffset() + 1).after());
+            MetadataResponseData response = metadata(client, version);
+            assertThat(response.brokers().find(TestBroker.OTHER) != null).isEqualTo(keeps);
+            assertThat(response.controllerId()).isEqualTo(TestBroker.SELF);
+        }
+    }
+
+    @Test
+    void clientThatKeepsTheStaleBrokerIsReferredToAFollower() throws Exception {
+        Uuid id = broker.topicOn("replicated", TestBroker.SELF, TestBroker.OTHER);
+        broker.setLeaderStale(new TopicIdPartition(id, 0, "replicated"), true);
+        try (RawClient client = producer("librdkafka", "tx")) {
+            for (int i = 1; i < LeaderReferrals.RESPONSES_PER_REFERRAL; i++)
+                metadata(client, 13);
+            assertThat(metadata(client, 13).topics().find("replicated").partitions().getFirst().leaderId())
+                    .isEqualTo(TestBroker.OTHER);
+        }
+    }
+
+    private RawClient producer(String software, @Nullable String transactionalId) throws Exception {
+        RawClient client = broker.connect();
+        client.send(broker.frame(ApiKeys.API_VERSIONS, 3,
+                new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("2.14.1")));
+        broker.receive(client, ApiKeys.API_VERSIONS, 3);
+        client.send(broker.frame(ApiKeys.PRODUCE, 10,
+                new ProduceRequestData().setAcks((short) -1).setTransactionalId(transactionalId)));
+        broker.receive(client, ApiKeys.PRODUCE, 10);
+        return client;
+    }
+
+    private MetadataResponseData metadata(RawClient client, int version) throws Exception {
+        client.send(broker.frame(ApiKeys.METADATA, version, new MetadataRequestData().setTopics(null)));
+        return broker.receive(client, ApiKeys.METADATA, version);
     }
 
     @Test

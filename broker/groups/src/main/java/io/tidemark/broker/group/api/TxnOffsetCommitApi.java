@@ -8,6 +8,7 @@ import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.BrokerRetention;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
@@ -82,6 +83,7 @@ public final class TxnOffsetCommitApi
     @Override
     public void handle(ApiRequest<TxnOffsetCommitRequestData> request,
             Responder<TxnOffsetCommitResponseData> responder) {
+        BrokerRetention.markTransactional(request.connection());
         short version = request.version();
         boolean byId = version >= FIRST_WITH_IDS;
         OffsetCommitResponseBuilder results = new OffsetCommitResponseBuilder(byId,

@@ -32,7 +32,8 @@ public record ClusterView(ClusterImage image, String listenerName) {
 
     /** Returns the brokers that have this listener, including fenced ones, in the order of their ids. */
     public List<BrokerImage> registered() {
-        return image.brokers().all().stream().filter(each -> each.listener(listenerName).isPresent()).toList();
+        return image.brokers().all().stream().filter(each -> each.listener(listenerName).isPresent())
+                .toList();
     }
 
     /** Returns whether the broker is registered and not fenced, on whatever listener. */

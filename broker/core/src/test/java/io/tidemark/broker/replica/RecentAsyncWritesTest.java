@@ -1,11 +1,12 @@
 package io.tidemark.broker.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.call.AsyncTopicsField;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RecentAsyncWritesTest {
     private static final long RETENTION_MS = RecentAsyncWrites.RETENTION_MS;
@@ -19,7 +20,8 @@ class RecentAsyncWritesTest {
         writes.record(topic(2), 1);
         assertThat(writes.topics(RETENTION_MS - 1).getIdsList()).map(UuidValues::toUuid)
                 .containsExactly(topic(-1), topic(2));
-        assertThat(writes.topics(RETENTION_MS).getIdsList()).map(UuidValues::toUuid).containsExactly(topic(2));
+        assertThat(writes.topics(RETENTION_MS).getIdsList()).map(UuidValues::toUuid)
+                .containsExactly(topic(2));
     }
 
     @Test

@@ -132,7 +132,8 @@ final class StallMonitor implements StallSource {
 
     private boolean keepsAsyncTopics(ClusterDelta delta) {
         BrokerImage self = delta.after().brokers().broker(images.brokerId());
-        return self != null && !self.isFenced() && self.hasAsyncTopics() && !takesLeadership(delta, self::isAsyncTopic);
+        return self != null && !self.isFenced() && self.hasAsyncTopics()
+                && !takesLeadership(delta, self::isAsyncTopic);
     }
 
     private boolean isUnfenced(ClusterImage image) {
@@ -141,7 +142,8 @@ final class StallMonitor implements StallSource {
     }
 
     private boolean takesLeadership(ClusterDelta delta, Predicate<Uuid> ofTopic) {
-        return delta.topics().entrySet().stream().filter(each -> ofTopic.test(each.getKey())).map(Map.Entry::getValue)
+        return delta.topics().entrySet().stream().filter(each -> ofTopic.test(each.getKey()))
+                .map(Map.Entry::getValue)
                 .anyMatch(topic -> !topic.isDeleted() && topic.changedPartitions()
                         .anyMatch(each -> leads(topic.before(each)) && !leads(topic.after(each))));
     }

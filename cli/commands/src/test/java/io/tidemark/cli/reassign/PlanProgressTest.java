@@ -73,7 +73,8 @@ class PlanProgressTest {
 
     @Test
     void aNewReplicaThatHasLeftTheIsrAgainIsNoCancellation() {
-        List<PlannedMove> moves = List.of(move(0, List.of(1, 2), List.of(1, 3)), move(1, List.of(1), List.of(2)));
+        List<PlannedMove> moves = List.of(move(0, List.of(1, 2), List.of(1, 3)),
+                move(1, List.of(1), List.of(2)));
         PlanProgress progress = new PlanProgress(moves, List.of(), 1, 1);
         progress.moves().start(_ -> true);
 

@@ -84,7 +84,8 @@ final class BrokerHeartbeatTracker {
     /** Returns the ids of the brokers that are not overdue. */
     Set<Integer> responsive(long nowNanos) {
         return byContact.values().stream()
-                .filter(each -> nowNanos - each.contactNanos() < timeoutNanos + extraNanos.applyAsLong(each.brokerId()))
+                .filter(each -> nowNanos - each.contactNanos() < timeoutNanos
+                        + extraNanos.applyAsLong(each.brokerId()))
                 .map(BrokerHeartbeatState::brokerId).collect(Collectors.toSet());
     }
 

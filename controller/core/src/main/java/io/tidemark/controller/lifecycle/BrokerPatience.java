@@ -51,7 +51,8 @@ final class BrokerPatience {
     private final Map<Integer, Past> pasts = new HashMap<>();
 
     /** @param starvationMs of this machine; it delays the heartbeats of all brokers, which may also share it */
-    BrokerPatience(Clock clock, long sessionMs, boolean isSessionConfigured, long intervalMs, IntSupplier starvationMs) {
+    BrokerPatience(Clock clock, long sessionMs, boolean isSessionConfigured, long intervalMs,
+            IntSupplier starvationMs) {
         this.starvationMs = starvationMs;
         this.clock = clock;
         this.sessionMs = sessionMs;

@@ -127,7 +127,8 @@ final class Fencing {
         if (broker == null || !broker.canLead() || !broker.hasAsyncTopics()
                 || now - state.contactNanos() >= longerNanos)
             return false;
-        SilentBrokerSweep sweep = new SilentBrokerSweep(broker.id(), state.brokerEpoch(), tracker.responsive(now));
+        SilentBrokerSweep sweep = new SilentBrokerSweep(broker.id(), state.brokerEpoch(),
+                tracker.responsive(now));
         tracker.extend(state, longerNanos);
         patience.onReplaced(broker.id());
         return sweeps.begin(Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
@@ -138,7 +139,8 @@ final class Fencing {
 
     private void onRelieved(BrokerHeartbeatState state, int kept) {
         if (kept > 0)
-            LOG.info("Broker {} is silent; it keeps {} partitions that have writers with acks 0 or 1 for up to {} ms",
+            LOG.info(
+                    "Broker {} is silent; it keeps {} partitions that have writers with acks 0 or 1 for up to {} ms",
                     state.brokerId(), kept, patience.asyncSessionMs());
         else if (state.isSuspected() && state.equals(tracker.find(state.brokerId(), state.brokerEpoch())))
             fenceSilent(state);

@@ -91,11 +91,14 @@ final class Heartbeats {
 
     /** A failure needs no handling, since the broker repeats the topics until its image has them. */
     private void store(BrokerImage broker, AsyncTopics topics) {
-        MetadataRecord record = MetadataRecord.newBuilder().setBrokerAsyncTopicsChanged(BrokerAsyncTopicsChanged
-                .newBuilder().setBrokerId(broker.id()).setBrokerEpoch(broker.epoch()).setAsyncTopics(topics))
+        MetadataRecord record = MetadataRecord.newBuilder()
+                .setBrokerAsyncTopicsChanged(BrokerAsyncTopicsChanged
+                        .newBuilder().setBrokerId(broker.id()).setBrokerEpoch(broker.epoch())
+                        .setAsyncTopics(topics))
                 .build();
         controller.submit((newest, _) -> new ControllerResult<>(
-                AsyncTopicsField.isChange(newest, broker.id(), broker.epoch(), topics) ? List.of(record) : List.of(),
+                AsyncTopicsField.isChange(newest, broker.id(), broker.epoch(), topics) ? List.of(record)
+                        : List.of(),
                 topics), _ -> {});
     }
 

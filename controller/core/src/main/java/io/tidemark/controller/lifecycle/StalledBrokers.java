@@ -112,12 +112,14 @@ final class StalledBrokers {
                 brokers(each -> each.isBetterThan(stalled)), stalled.stalledMs() >= LASTING_MS);
         Comparison comparison = new Comparison(successors,
                 stalled.report().getStuckMs() >= patience.toleratedStallMs(broker.id()),
-                stalled.report().getTopicsList(), swept.containsKey(broker.id()), patience.keepsAsyncTopics(stalled.stalledMs()),
+                stalled.report().getTopicsList(), swept.containsKey(broker.id()),
+                patience.keepsAsyncTopics(stalled.stalledMs()),
                 controller.newest().endOffset());
         if (successors.better().isEmpty() || comparison.equals(swept.put(broker.id(), comparison)))
             return;
         StalledBrokerSweep sweep = new StalledBrokerSweep(broker.id(), broker.epoch(),
-                comparison.stalledPartitions(), successors, comparison.staysUnfenced(), comparison.keepsAsyncTopics());
+                comparison.stalledPartitions(), successors, comparison.staysUnfenced(),
+                comparison.keepsAsyncTopics());
         sweeps.begin(BrokerSweeps.Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
             if (outcome instanceof Outcome.Answered<?>)
                 onSwept(broker, stalled, comparison, sweep);

@@ -1,5 +1,7 @@
 package io.tidemark.controller.lifecycle;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -12,12 +14,12 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A silent broker keeps the topics whose writers do not wait for replication for as long as in Kafka. */
 class DeferredFencingTest {
     private static final Uuid CLICKS = new Uuid(47, 11);
-    private static final AsyncTopics ONLY_CLICKS = AsyncTopics.newBuilder().addIds(UuidValues.of(CLICKS)).build();
+    private static final AsyncTopics ONLY_CLICKS = AsyncTopics.newBuilder().addIds(UuidValues.of(CLICKS))
+            .build();
 
     private LifecycleFixture fixture = new LifecycleFixture();
     private List<HeartbeatingBroker> brokers = List.of();
@@ -154,7 +156,8 @@ class DeferredFencingTest {
         start(ONLY_CLICKS);
         long offset = fixture.endOffset();
         brokers.getFirst().reportAsyncTopics(AsyncTopics.newBuilder()
-                .addAllIds(Collections.nCopies(AsyncTopicsField.MAX_TOPICS + 1, UuidValues.of(CLICKS))).build());
+                .addAllIds(Collections.nCopies(AsyncTopicsField.MAX_TOPICS + 1, UuidValues.of(CLICKS)))
+                .build());
         fixture.runForMs(2_000);
         assertThat(fixture.endOffset()).isEqualTo(offset);
     }
@@ -169,9 +172,10 @@ class DeferredFencingTest {
     private void start(AsyncTopics topics) {
         brokers = List.of(fixture.unfenced(1), fixture.unfenced(2), fixture.unfenced(3));
         fixture.topic(new int[] {1, 2, 3}, new int[] {1});
-        fixture.write(List.of(Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_ASYNC_TOPICS),
-                Events.topic(CLICKS, "clicks"), Events.created(Events.partition(CLICKS, 0, 1, 2, 3)),
-                Events.created(Events.partition(CLICKS, 1, 2, 3, 1))));
+        fixture.write(
+                List.of(Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_ASYNC_TOPICS),
+                        Events.topic(CLICKS, "clicks"), Events.created(Events.partition(CLICKS, 0, 1, 2, 3)),
+                        Events.created(Events.partition(CLICKS, 1, 2, 3, 1))));
         brokers.forEach(each -> each.reportAsyncTopics(topics));
         fixture.runForMs(500);
     }
@@ -180,7 +184,8 @@ class DeferredFencingTest {
         long sinceMs = fixture.scheduler().clock().elapsedMs();
         brokers.forEach(each -> each.reportStalls(() -> StallReport.newBuilder().setProbeAgeMs(100).build()));
         brokers.get(id - 1).reportStalls(
-                () -> StallReport.newBuilder().setStuckMs(fixture.scheduler().clock().elapsedMs() - sinceMs).build());
+                () -> StallReport.newBuilder().setStuckMs(fixture.scheduler().clock().elapsedMs() - sinceMs)
+                        .build());
     }
 
     private long msFromCutToFencing() {

@@ -37,9 +37,9 @@ final class LifecycleFixture {
         controllers = new ControllerFixture(ControllerLimits.DEFAULT, settings);
         ports = new ScriptedPorts(controllers.shard);
         lifecycle = new BrokerLifecycle(controllers.shard,
-            controllers.scheduler.clock(), controllers.config, controllers.controller, ports,
-            node -> node == formerController ? OptionalLong.of(formerHeardNanos) : OptionalLong.empty(),
-            () -> starvationMs);
+                controllers.scheduler.clock(), controllers.config, controllers.controller, ports,
+                node -> node == formerController ? OptionalLong.of(formerHeardNanos) : OptionalLong.empty(),
+                () -> starvationMs);
         controllers.shard.run(() -> controllers.controller.addActivationListener(lifecycle));
         controllers.quorum.commitsAfterMs(COMMIT_MS);
         lead();

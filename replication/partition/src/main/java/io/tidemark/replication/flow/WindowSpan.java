@@ -1,6 +1,5 @@
 package io.tidemark.replication.flow;
 
-
 /**
  * How many milliseconds of replication the windows of a shard hold. A write with acks=all waits for all that was
  * appended before it, so the span is short while such writes compete with other connections' backlogs. It grows again

@@ -201,7 +201,8 @@ public final class WriteGate {
             return;
         shared.span().markContended(shared.nowMs());
         light.values().removeIf(bytes -> !window.tryTakeReserve(bytes));
-        held.removeAll(each -> light.containsKey(each.connection()), shared.nowMs()).forEach(WriteGate::finish);
+        held.removeAll(each -> light.containsKey(each.connection()), shared.nowMs())
+                .forEach(WriteGate::finish);
     }
 
     /** Takes this partition's turn at the shared window, and returns the bytes that it has released. */

@@ -22,7 +22,8 @@ public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, Clu
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
-                new SlowBrokers(limits), new SilenceAllowance(clock, limits), new TransferTimes(limits), new FollowerDistances(),
+                new SlowBrokers(limits), new SilenceAllowance(clock, limits), new TransferTimes(limits),
+                new FollowerDistances(),
                 new SharedWindow(shard, clock, limits));
     }
 

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 
-
 /**
  * Compacts the logs of one shard, one at a time and the dirtiest first, within the limits that all shards of the node
  * share. Owned by the shard.

@@ -1,9 +1,10 @@
 package io.tidemark.replication.flow;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class HeldWritesTest {
     private record NamedWrite(String writer, int bytes) implements IncomingWrite {

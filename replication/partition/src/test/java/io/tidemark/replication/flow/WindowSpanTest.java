@@ -1,8 +1,9 @@
 package io.tidemark.replication.flow;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class WindowSpanTest {
     private static final long FULL_MS = 500;

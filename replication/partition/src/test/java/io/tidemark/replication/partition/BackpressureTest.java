@@ -82,7 +82,8 @@ class BackpressureTest {
         light.writer = "shop";
         light.admit(it);
         followersReach(FIRST_WINDOW);
-        assertThat(light.results.results).extracting(ProduceResult::baseOffset).containsExactly((long) FIRST_WINDOW);
+        assertThat(light.results.results).extracting(ProduceResult::baseOffset)
+                .containsExactly((long) FIRST_WINDOW);
         assertThat(view().heldWrites()).isEqualTo(101 - it.log.logEndOffset());
     }
 

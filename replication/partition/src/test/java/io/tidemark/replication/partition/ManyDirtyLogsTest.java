@@ -1,5 +1,7 @@
 package io.tidemark.replication.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
@@ -11,7 +13,6 @@ import io.tidemark.replication.throttle.CleanerConfig;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Many small logs of a shard are due for compaction at the same time. */
 class ManyDirtyLogsTest {
@@ -19,7 +20,8 @@ class ManyDirtyLogsTest {
 
     private final OneReplica it = new OneReplica(
             LogConfig.DEFAULT.with(new LogConfig.Rolling(100, Long.MAX_VALUE, 0, 1 << 20, 4_096))
-                    .with(new LogConfig.Compaction(true, 0.1, 0, Long.MAX_VALUE, 1_000)), 1);
+                    .with(new LogConfig.Compaction(true, 0.1, 0, Long.MAX_VALUE, 1_000)),
+            1);
     private long bytesPerSecond = Long.MAX_VALUE;
     private final CleanerConfig config = new CleanerConfig(
             new BackgroundCopyThrottle(1, () -> bytesPerSecond, it.scheduler.clock().monotonicNanos()),
@@ -30,7 +32,8 @@ class ManyDirtyLogsTest {
         ShardPartitions shard = UnscrubbedPartitions.of(it.context(), 300_000, config);
         for (int i = 0; i < count; i++) {
             Partition partition = it.openAnother(++opened);
-            it.run(() -> partition.assign(new PartitionRegistration(1, 2, 2, BrokerIds.of(1), BrokerIds.of(1))));
+            it.run(() -> partition
+                    .assign(new PartitionRegistration(1, 2, 2, BrokerIds.of(1), BrokerIds.of(1))));
             for (int batch = 0; batch < 2; batch++)
                 it.produce(partition, 1, Batches.keyed(Compression.NONE, RecordBatch.NO_PRODUCER_ID, 0, false,
                         new SimpleRecord(it.scheduler.clock().wallMs(), new byte[1], new byte[1])));

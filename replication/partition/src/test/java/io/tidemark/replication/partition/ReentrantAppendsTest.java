@@ -1,5 +1,7 @@
 package io.tidemark.replication.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -11,7 +13,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A writer may append its next batch from within the response to the last one, also while the leader ends. */
 class ReentrantAppendsTest {
@@ -35,7 +36,8 @@ class ReentrantAppendsTest {
         it.run(() -> {
             write();
             it.partition.assign(
-                    new PartitionRegistration(nextLeader, 2, 2, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3)));
+                    new PartitionRegistration(nextLeader, 2, 2, BrokerIds.of(1, 2, 3),
+                            BrokerIds.of(1, 2, 3)));
         });
         assertThat(it.log.nextOffset()).isEqualTo(1);
         assertThat(responses).containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER,

@@ -1,5 +1,7 @@
 package io.tidemark.replication.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.request.LeaderResponse;
@@ -16,7 +18,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** An I/O thread takes long to rename the files of removed segments, while the other ones are free. */
 class SlowDeletionTest {
@@ -38,7 +39,8 @@ class SlowDeletionTest {
             isNextSlow = false;
         };
         return new ReplicaContext(context.brokerId(), context.shard(), context.clock(), io, context.faults(),
-                context.proposer(), context.cluster(), context.fetches(), context.limits(), context.throttles());
+                context.proposer(), context.cluster(), context.fetches(), context.limits(),
+                context.throttles());
     }
 
     @BeforeEach
@@ -70,8 +72,10 @@ class SlowDeletionTest {
         it.lead(2, 1, 2, 3);
         it.produce(1);
         it.follow(2, 3);
-        it.run(() -> it.partition.fetching().fetched(Objects.requireNonNull(it.partition.fetching().nextFetch()),
-                new LeaderResponse(Errors.NONE, 0, 0, new EpochEndOffset(1, SEGMENTS), ByteBuffer.allocateDirect(0))));
+        it.run(() -> it.partition.fetching().fetched(
+                Objects.requireNonNull(it.partition.fetching().nextFetch()),
+                new LeaderResponse(Errors.NONE, 0, 0, new EpochEndOffset(1, SEGMENTS),
+                        ByteBuffer.allocateDirect(0))));
         it.passMs(100);
         assertThat(it.log.logEndOffset()).isEqualTo(SEGMENTS + 1);
         finishDeletion();

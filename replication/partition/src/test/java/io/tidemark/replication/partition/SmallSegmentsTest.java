@@ -1,5 +1,7 @@
 package io.tidemark.replication.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.log.LogConfig;
@@ -20,20 +22,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Each batch closes a segment, and the only I/O thread takes long for each operation on the disk. */
 class SmallSegmentsTest implements Clock {
     private static final long OPERATION_MS = 50;
     private static final int BACKLOG = 20;
     private static final LogConfig KEEPING = LogConfig.DEFAULT
-            .with(new LogConfig.Rolling(100, Long.MAX_VALUE, 0, 1 << 20, 4_096)).with(new LogConfig.Retention(-1, -1));
+            .with(new LogConfig.Rolling(100, Long.MAX_VALUE, 0, 1 << 20, 4_096))
+            .with(new LogConfig.Retention(-1, -1));
 
     private LongSupplier taskMs = () -> 0;
     private final Queue<Runnable> io = new ArrayDeque<>();
     private final OneReplica it = new OneReplica(KEEPING, 1, List.of(Path.of("/data")),
             (_, context) -> new ReplicaContext(context.brokerId(), context.shard(), this, this::queue,
-                    context.faults(), context.proposer(), context.cluster(), context.fetches(), context.limits(),
+                    context.faults(), context.proposer(), context.cluster(), context.fetches(),
+                    context.limits(),
                     context.throttles()));
     private long elapsedMs;
     private long longestTaskMs;
@@ -86,7 +89,8 @@ class SmallSegmentsTest implements Clock {
 
     @BeforeEach
     void beginALongFlush() {
-        it.log.transferTo(new LogEnvironment(it.disk, this, new SeededRandomness(1), new FailingFaultHandler(), 16));
+        it.log.transferTo(
+                new LogEnvironment(it.disk, this, new SeededRandomness(1), new FailingFaultHandler(), 16));
         it.lead(1, OneReplica.SELF);
         produce(BACKLOG);
         runTask();

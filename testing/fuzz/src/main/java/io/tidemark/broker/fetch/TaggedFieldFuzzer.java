@@ -36,8 +36,10 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
         BrokerHeartbeatRequestData heartbeat = new BrokerHeartbeatRequestData();
         StallFields.add(heartbeat, report.build());
         BrokerHeartbeatRequestData withTopics = new BrokerHeartbeatRequestData();
-        AsyncTopicsField.add(withTopics, AsyncTopics.newBuilder().addIds(UuidValues.of(Uuid.ONE_UUID)).build());
-        return Stream.of(fetch, partition, heartbeat, withTopics).map(each -> each.unknownTaggedFields().getFirst())
+        AsyncTopicsField.add(withTopics,
+                AsyncTopics.newBuilder().addIds(UuidValues.of(Uuid.ONE_UUID)).build());
+        return Stream.of(fetch, partition, heartbeat, withTopics)
+                .map(each -> each.unknownTaggedFields().getFirst())
                 .map(field -> FuzzInput.of(field.tag() - FIRST_TAG, field.data())).toList();
     }
 

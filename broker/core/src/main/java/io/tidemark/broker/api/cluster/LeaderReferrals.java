@@ -22,7 +22,8 @@ final class LeaderReferrals {
     /** One in so many responses on a connection has referrals, so a tool that asks once sees none. */
     static final int RESPONSES_PER_REFERRAL = 4;
 
-    private static final AttributeKey<Integer> STALE_RESPONSES = AttributeKey.valueOf("staleMetadataResponses");
+    private static final AttributeKey<Integer> STALE_RESPONSES = AttributeKey
+            .valueOf("staleMetadataResponses");
 
     private LeaderReferrals() {}
 

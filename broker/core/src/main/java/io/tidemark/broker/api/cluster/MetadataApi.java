@@ -127,11 +127,13 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
         return others.isEmpty() ? reachable : others;
     }
 
-    private static Stream<TopicImage> requestedTopics(TopicsImage topics, ApiRequest<MetadataRequestData> request) {
+    private static Stream<TopicImage> requestedTopics(TopicsImage topics,
+            ApiRequest<MetadataRequestData> request) {
         if (wantsAll(request.body(), request.version()))
             return topics.names().stream().flatMap(name -> Stream.ofNullable(topics.topic(name)));
         return request.body().topics().stream().flatMap(each -> Stream.ofNullable(
-                NamedTopics.hasId(each) ? topics.topic(each.topicId()) : topics.topic(String.valueOf(each.name()))));
+                NamedTopics.hasId(each) ? topics.topic(each.topicId())
+                        : topics.topic(String.valueOf(each.name()))));
     }
 
     private boolean keepsAnyLeader(TopicImage topic) {

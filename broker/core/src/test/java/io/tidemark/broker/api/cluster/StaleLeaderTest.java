@@ -3,9 +3,9 @@ package io.tidemark.broker.api.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.RawClient;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
-import io.tidemark.broker.net.RawClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,8 @@ class StaleLeaderTest {
         List<Integer> leaders = new ArrayList<>();
         try (RawClient client = broker.connect()) {
             for (int i = 0; i <= LeaderReferrals.RESPONSES_PER_REFERRAL; i++) {
-                client.send(broker.frame(ApiKeys.METADATA, version, new MetadataRequestData().setTopics(null)));
+                client.send(
+                        broker.frame(ApiKeys.METADATA, version, new MetadataRequestData().setTopics(null)));
                 MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, version);
                 leaders.add(response.topics().find("replicated").partitions().getFirst().leaderId());
             }
@@ -105,19 +106,22 @@ class StaleLeaderTest {
         assertThat(brokers(null)).contains(TestBroker.SELF);
         assertThat(brokers(List.of(new MetadataRequestTopic().setName("clicks")))).contains(TestBroker.SELF);
         assertThat(brokers(List.of(new MetadataRequestTopic().setTopicId(clicks)))).contains(TestBroker.SELF);
-        assertThat(brokers(List.of(new MetadataRequestTopic().setName("t")))).containsExactly(TestBroker.OTHER);
+        assertThat(brokers(List.of(new MetadataRequestTopic().setName("t"))))
+                .containsExactly(TestBroker.OTHER);
     }
 
     @ParameterizedTest
-    @CsvSource({ "librdkafka, tx, 13, true", "confluent-kafka-python, tx, 13, true", "librdkafka, , 13, false",
-            "librdkafka, tx, 12, false", "apache-kafka-java, tx, 13, false" })
-    void onlyTransactionalLibrdkafkaKeepsStaleAndFencedBrokers(String software, @Nullable String transactionalId,
+    @CsvSource({"librdkafka, tx, 13, true", "confluent-kafka-python, tx, 13, true", "librdkafka, , 13, false",
+        "librdkafka, tx, 12, false", "apache-kafka-java, tx, 13, false"})
+    void onlyTransactionalLibrdkafkaKeepsStaleAndFencedBrokers(String software,
+            @Nullable String transactionalId,
             int version, boolean keeps) throws Exception {
         try (RawClient client = producer(software, transactionalId)) {
             assertThat(metadata(client, version).brokers().find(TestBroker.SELF) != null).isEqualTo(keeps);
             ClusterImage image = broker.images.get();
             broker.images.set(
-                    image.replay(List.of(Events.fenced(TestBroker.OTHER, 20)), image.endOffset() + 1).after());
+                    image.replay(List.of(Events.fenced(TestBroker.OTHER, 20)), image.endOffset() + 1)
+                            .after());
             MetadataResponseData response = metadata(client, version);
             assertThat(response.brokers().find(TestBroker.OTHER) != null).isEqualTo(keeps);
             assertThat(response.controllerId()).isEqualTo(TestBroker.SELF);
@@ -139,7 +143,8 @@ class StaleLeaderTest {
     private RawClient producer(String software, @Nullable String transactionalId) throws Exception {
         RawClient client = broker.connect();
         client.send(broker.frame(ApiKeys.API_VERSIONS, 3,
-                new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("2.14.1")));
+                new ApiVersionsRequestData().setClientSoftwareName(software)
+                        .setClientSoftwareVersion("2.14.1")));
         broker.receive(client, ApiKeys.API_VERSIONS, 3);
         client.send(broker.frame(ApiKeys.PRODUCE, 10,
                 new ProduceRequestData().setAcks((short) -1).setTransactionalId(transactionalId)));

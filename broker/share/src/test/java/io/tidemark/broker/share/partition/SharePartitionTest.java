@@ -138,7 +138,8 @@ class SharePartitionTest implements ShareGroupRules {
 
         leader.file.release();
 
-        assertThatIllegalStateException().isThrownBy(leader.file::retain).withMessageContaining("last release");
+        assertThatIllegalStateException().isThrownBy(leader.file::retain)
+                .withMessageContaining("last release");
     }
 
     @Test

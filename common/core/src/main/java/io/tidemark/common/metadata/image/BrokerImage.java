@@ -114,7 +114,7 @@ public record BrokerImage(BrokerRegistered registration) {
 
     public boolean isAsyncTopic(Uuid topicId) {
         return asyncTopics().getAll() || Collections.binarySearch(asyncTopics().getIdsList(),
- UuidValues.of(topicId), Comparator.comparing(UuidValues::toUuid)) >= 0;
+                UuidValues.of(topicId), Comparator.comparing(UuidValues::toUuid)) >= 0;
     }
 
     public List<SupportedFeature> features() {

@@ -43,8 +43,9 @@ final class BrokerEventFormatter {
     static String asyncTopics(BrokerAsyncTopicsChanged event) {
         String ids = event.getAsyncTopics().getIdsList().stream().map(UuidValues::toUuid).map(Uuid::toString)
                 .collect(Collectors.joining(", "));
-        return format(event.getBrokerId(), event.getBrokerEpoch(), "has writers with acks 0 or 1 for the topics "
-                + (event.getAsyncTopics().getAll() ? "(all)" : ids.isEmpty() ? "(none)" : ids));
+        return format(event.getBrokerId(), event.getBrokerEpoch(),
+                "has writers with acks 0 or 1 for the topics "
+                        + (event.getAsyncTopics().getAll() ? "(all)" : ids.isEmpty() ? "(none)" : ids));
     }
 
     static String format(int id, long epoch, String what) {

@@ -136,9 +136,12 @@ public final class Events {
     }
 
     public static MetadataRecord asyncTopics(int id, long epoch, List<Uuid> topics) {
-        AsyncTopics.Builder ids = AsyncTopics.newBuilder().addAllIds(topics.stream().map(UuidValues::of).toList());
+        AsyncTopics.Builder ids = AsyncTopics.newBuilder()
+                .addAllIds(topics.stream().map(UuidValues::of).toList());
         return record().setBrokerAsyncTopicsChanged(
-                BrokerAsyncTopicsChanged.newBuilder().setBrokerId(id).setBrokerEpoch(epoch).setAsyncTopics(ids)).build();
+                BrokerAsyncTopicsChanged.newBuilder().setBrokerId(id).setBrokerEpoch(epoch)
+                        .setAsyncTopics(ids))
+                .build();
     }
 
     public static MetadataRecord logDirectories(int id, long epoch, List<Uuid> online) {

@@ -107,7 +107,8 @@ public final class RandomHistory {
                 return Events.logDirectories(broker.id(), broker.epoch(),
                         broker.logDirectories().stream().filter(_ -> oneIn(2)).toList());
             if (oneIn(8))
-                return Events.asyncTopics(broker.id(), broker.epoch(), oneIn(2) ? List.of() : List.of(Uuid.ONE_UUID));
+                return Events.asyncTopics(broker.id(), broker.epoch(),
+                        oneIn(2) ? List.of() : List.of(Uuid.ONE_UUID));
             if (broker.isInControlledShutdown() || oneIn(2))
                 return Events.fenced(broker.id(), broker.epoch());
             return Events.inControlledShutdown(broker.id(), broker.epoch());

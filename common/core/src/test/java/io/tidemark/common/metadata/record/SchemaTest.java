@@ -74,7 +74,8 @@ class SchemaTest {
         agree(BrokerRegistered.getDescriptor(),
                 List.of(BrokerFenced.getDescriptor(), BrokerUnfenced.getDescriptor(),
                         BrokerInControlledShutdown.getDescriptor(), BrokerUnregistered.getDescriptor(),
-                        BrokerLogDirectoriesChanged.getDescriptor(), BrokerAsyncTopicsChanged.getDescriptor()));
+                        BrokerLogDirectoriesChanged.getDescriptor(),
+                        BrokerAsyncTopicsChanged.getDescriptor()));
         agree(TopicCreated.getDescriptor(), List.of(TopicDeleted.getDescriptor()));
         agree(VoterAdded.getDescriptor(), List.of(VoterRemoved.getDescriptor()));
         agree(ScramCredentialChanged.getDescriptor(), List.of(ScramCredentialRemoved.getDescriptor()));

@@ -56,7 +56,8 @@ public final class StalledBrokerSweep extends BrokerSweep {
                                         ? visit(broker, partitions, topic, partition, was) : null);
     }
 
-    private @Nullable MetadataRecord visit(BrokerImage broker, PartitionDecisions partitions, TopicImage topic, int partition,
+    private @Nullable MetadataRecord visit(BrokerImage broker, PartitionDecisions partitions,
+            TopicImage topic, int partition,
             PartitionImage was) {
         List<Integer> working = was.isr().toList().stream()
                 .filter(id -> successors.working().contains(id) && partitions.eligibility().mayLead(was, id))

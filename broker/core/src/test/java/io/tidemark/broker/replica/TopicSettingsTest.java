@@ -50,6 +50,13 @@ class TopicSettingsTest {
     }
 
     @Test
+    void theSmallestValidIndexSizeAppliesToLogs() throws Exception {
+        MetadataRecord all = Events.config(ConfigResourceType.CLUSTER_DEFAULT, "",
+                Map.of("log.index.size.max.bytes", "4"));
+        assertThat(logConfig(all).rolling().segmentIndexBytes()).isEqualTo(4);
+    }
+
+    @Test
     void dynamicBrokerConfigsApplyToLogs() throws Exception {
         MetadataRecord all = Events.config(ConfigResourceType.CLUSTER_DEFAULT, "",
                 Map.of("producer.id.expiration.ms", "5000", "log.retention.ms", "6000"));

@@ -2,7 +2,6 @@ package io.tidemark.replication.log;
 
 import io.tidemark.common.config.SchemaRules;
 import io.tidemark.replication.log.segment.OffsetIndex;
-import io.tidemark.replication.log.segment.TimeIndex;
 import org.apache.kafka.common.compress.Compression;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +79,8 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      * @param segmentMs {@code segment.ms}: the maximal difference between timestamps in it
      * @param segmentJitterMs {@code segment.jitter.ms}: the maximal random reduction of {@code segmentMs}, so that the
      *     partitions of a topic do not all roll at once
-     * @param segmentIndexBytes {@code segment.index.bytes}: the maximal size of each of its indexes
+     * @param segmentIndexBytes {@code segment.index.bytes}: the maximal size of each of its indexes; a segment takes
+     *     its first batch however small this is
      * @param indexIntervalBytes {@code index.interval.bytes}: the number of bytes between index entries
      */
     public record Rolling(int segmentBytes, long segmentMs, long segmentJitterMs, int segmentIndexBytes,
@@ -93,9 +93,8 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
                 throw new IllegalArgumentException("segment.bytes " + segmentBytes);
             if (indexIntervalBytes < 0)
                 throw new IllegalArgumentException("index.interval.bytes " + indexIntervalBytes);
-            if (segmentIndexBytes < OffsetIndex.ENTRY_BYTES + TimeIndex.ENTRY_BYTES) {
+            if (segmentIndexBytes < 1)
                 throw new IllegalArgumentException("segment.index.bytes " + segmentIndexBytes);
-            }
         }
     }
 

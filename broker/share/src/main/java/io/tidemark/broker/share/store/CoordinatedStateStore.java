@@ -43,8 +43,9 @@ public final class CoordinatedStateStore implements ShareStateStore {
             ShareCoordinators here, Peers peers, Runnable topicCreation) {
         this.shard = shard;
         this.images = images;
+        long writeTimeoutMs = config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS);
         CoordinatorLink link = new ClusterCoordinatorLink(shard, images, here, peers, topicCreation,
-                config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS) + RESPONSE_MARGIN_MS);
+                (int) Math.min(writeTimeoutMs + RESPONSE_MARGIN_MS, Integer.MAX_VALUE));
         initializations = new CoordinatorCalls<>(shard, clock, link, StateMessages.INITIALIZE,
                 (request, error) -> error == Errors.UNKNOWN_TOPIC_OR_PARTITION
                         && exists(request.partition()));

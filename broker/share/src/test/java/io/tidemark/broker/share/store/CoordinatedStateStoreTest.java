@@ -88,6 +88,17 @@ class CoordinatedStateStoreTest {
     }
 
     @Test
+    void theLongestWriteTimeoutDoesNotExpireAtOnce() {
+        NodeConfig patient = NodeConfigs.of("share.coordinator.write.timeout.ms=" + Integer.MAX_VALUE);
+        List<Integer> timeoutsMs = new ArrayList<>();
+        store = new CoordinatedStateStore(patient, shard, scheduler.clock(), images, shares.coordinators(),
+                (_, _, _, timeoutMs, _) -> timeoutsMs.add(timeoutMs), () -> {});
+        shard.run(() -> store.read(id, 3, _ -> {}));
+        scheduler.runForMs(1_000, 10_000);
+        assertThat(timeoutsMs).containsExactly(Integer.MAX_VALUE);
+    }
+
+    @Test
     void aStateIsStoredOnAnotherBroker() {
         assertThat(this.<Errors>resultOf(callback -> store.initialize(id, 1, ShareState.UNDECIDED, callback)))
                 .isEqualTo(Errors.NONE);

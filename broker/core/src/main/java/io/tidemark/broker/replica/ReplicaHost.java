@@ -158,7 +158,7 @@ public final class ReplicaHost {
     }
 
     private static long rate(double bytesPerSecond) {
-        return Math.max(0, (long) bytesPerSecond);
+        return bytesPerSecond < 0 ? Long.MAX_VALUE : (long) bytesPerSecond;
     }
 
     private ShardReplicas onShard(int index) {

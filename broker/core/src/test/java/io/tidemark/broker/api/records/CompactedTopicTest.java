@@ -20,8 +20,9 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompactedTopicTest {
     private static final int SEGMENT_BYTES = 1 << 20;
@@ -29,9 +30,10 @@ class CompactedTopicTest {
     @TempDir
     private Path root;
 
-    @Test
-    void compactedTopicShrinksAndIgnoresRetentionTime() throws Exception {
-        try (TestBroker broker = new TestBroker(root, "log.cleaner.backoff.ms=20")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "log.cleaner.io.max.bytes.per.second=-1"})
+    void compactedTopicShrinksAndIgnoresRetentionTime(String noLimit) throws Exception {
+        try (TestBroker broker = new TestBroker(root, "log.cleaner.backoff.ms=20", noLimit)) {
             Uuid id = broker.topic("t", 1, Map.of("cleanup.policy", "compact", "segment.bytes",
                     Integer.toString(SEGMENT_BYTES), "min.cleanable.dirty.ratio", "0.1"));
             broker.host.begin();

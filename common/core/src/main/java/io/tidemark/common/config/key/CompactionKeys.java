@@ -46,7 +46,8 @@ public final class CompactionKeys {
             .doc("The size of Kafka's I/O buffers for compaction. Here they are about 2 MiB per thread.");
     public static final ConfigKey<Double> LOG_CLEANER_IO_MAX_BYTES_PER_SECOND = TABLE
             .decimal("log.cleaner.io.max.bytes.per.second", Double.MAX_VALUE)
-            .dynamic().served().doc("The maximum bytes per second that compaction reads and writes.");
+            .dynamic().served().doc("The maximum bytes per second that compaction reads and writes."
+                    + " A negative value means no limit.");
     public static final ConfigKey<Double> LOG_CLEANER_IO_BUFFER_LOAD_FACTOR = TABLE
             .decimal("log.cleaner.io.buffer.load.factor", 0.9)
             .dynamic().noEffect()

@@ -1,12 +1,11 @@
 package io.tidemark.broker.api.records;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static io.tidemark.broker.api.TestRequests.BY_ID_VERSION;
 import static io.tidemark.broker.api.TestRequests.error;
 import static io.tidemark.broker.api.TestRequests.offset;
 import static io.tidemark.broker.api.TestRequests.records;
 import static io.tidemark.broker.api.TestRequests.write;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.common.config.key.ConfigKey;
@@ -47,7 +46,8 @@ class ExtremeConfigsTest {
         try (TestBroker broker = new TestBroker(root)) {
             Uuid id = broker.topic("t", 1, configs);
             for (int i = 0; i < 3; i++)
-                assertThat(error(write(broker, BY_ID_VERSION, "t", id, 0, records(i)))).isEqualTo(Errors.NONE);
+                assertThat(error(write(broker, BY_ID_VERSION, "t", id, 0, records(i))))
+                        .isEqualTo(Errors.NONE);
             for (int i = 0; i < 3; i++)
                 assertThat(offset(broker, 7, i, "t", 0).offset()).isEqualTo(i);
             assertThat(offset(broker, 7, Long.MAX_VALUE, "t", 0).offset()).isEqualTo(-1);

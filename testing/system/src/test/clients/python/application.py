@@ -50,10 +50,26 @@ class Librdkafka:
             note("read", int(message.value()), message.partition(), message.offset())
 
 
+def survive_resets_before_tls():
+    """kafka-python 2.0 never recovers if a server is killed between a connect and the start of its handshake."""
+    from kafka.conn import BrokerConnection
+    from kafka.errors import KafkaConnectionError
+    wrap = BrokerConnection._wrap_ssl
+
+    def wrap_or_close(connection):
+        try:
+            wrap(connection)
+        except ConnectionError as error:
+            connection.close(KafkaConnectionError(error))
+
+    BrokerConnection._wrap_ssl = wrap_or_close
+
+
 class KafkaPython:
     def __init__(self, bootstrap, topic):
         from kafka import KafkaConsumer, KafkaProducer
         from kafka_python_client import connection
+        survive_resets_before_tls()
         # By default the library takes a server that is slow to answer its first request for an old one.
         settings = {**connection(bootstrap), "api_version_auto_timeout_ms": 60_000}
         self.topic = topic

@@ -40,7 +40,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private final LogTrimming trimming;
     private final PendingFetches fetches;
     private final PendingProduces produces;
-    private final PendingDeletes deletes;
+    private final LeaderDeletes deletes;
     private final WriteGate gate;
     private final long epochStartOffset;
     private final IsrTracker isr;
@@ -63,7 +63,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.trimming = trimming;
         this.fetches = pending.fetches();
         this.produces = pending.produces();
-        this.deletes = pending.deletes();
         this.gate = pending.gate();
         if (registration.isReadOnly())
             local.log().removeEmptyEpochs();
@@ -77,6 +76,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.tiering = new LeaderTiering(context.tier(), local, registration, fetches::wake, retention);
         this.timer = new LeaderTimer(context, this::onTimer);
         this.appends = new LeaderAppends(context, local, traffic, isr, tiering, pending, timer);
+        this.deletes = new LeaderDeletes(context, local, trimming, isr, tiering, pending.deletes(), timer);
     }
 
     /** Starts to lead: flushes if needed, and continues with the pending requests. */
@@ -128,7 +128,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Returns whether it commits, and waits for nothing but the fetches of its followers. */
     boolean isSteady() {
-        return isCommitting() && isr.isSettled() && deletes.size() == 0 && tiering.isIdle();
+        return isCommitting() && isr.isSettled() && deletes.isIdle() && tiering.isIdle();
     }
 
     boolean isAwaitingTransfers() {
@@ -248,7 +248,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** Called when more of the log or a later log start offset has become durable. */
     void flushed() {
         advanceHighWatermark();
-        checkDeletes();
+        deletes.check();
     }
 
     /** Returns whether the high watermark could advance; then it completes the requests that waited for it. */
@@ -326,7 +326,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         long before = local.log().highWatermark();
         advanceHighWatermark();
         isr.proposeJoin(reader.brokerId());
-        checkDeletes();
+        deletes.check();
         return local.log().highWatermark() == before ? read
                 : read.withHighWatermark(local.log().highWatermark(), local.log().lastStableOffset());
     }
@@ -390,44 +390,14 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     // ---- deleting records
 
-    /**
-     * Deletes the records below {@code offset}, or with -1 below the high watermark, and adds a pending request that
-     * completes when all replicas that are alive or could lead have done the same.
-     *
-     * @return the error if the request was refused, or {@link Errors#NONE}
-     */
+    /** As {@link LeaderDeletes#delete}. */
     Errors delete(long offset, int timeoutMs, DeleteListener listener) {
-        if (registration().isReadOnly())
-            return Errors.POLICY_VIOLATION;
-        long start = offset == -1 ? local.log().highWatermark() : offset;
-        if (start < 0 || start > local.log().highWatermark())
-            return Errors.OFFSET_OUT_OF_RANGE;
-        if (deletes.size() >= context.limits().maxWaitingDeletes())
-            return Errors.REQUEST_TIMED_OUT;
-        tiering.deleteBelow(start, () -> {
-            trimming.deleteBelow(start);
-            checkDeletes();
-        });
-        deletes.add(start, context.nowMs() + Math.max(0, timeoutMs), listener);
-        checkDeletes();
-        timer.fireBy(deletes.earliestDeadlineMs());
-        return Errors.NONE;
+        return deletes.delete(offset, timeoutMs, listener);
     }
 
     /** Deletes the records below an offset, which must be committed, without waiting for the followers. */
     void trimBelow(long offset) {
         trimming.deleteBelow(offset);
-    }
-
-    private void checkDeletes() {
-        if (deletes.size() > 0)
-            deletes.complete(lowWatermark());
-    }
-
-    /** Returns the lowest durable log start offset of all replicas that are alive or could become leader. */
-    private long lowWatermark() {
-        long own = Math.min(local.log().durableLogStartOffset(), tiering.logStartOffset());
-        return Math.min(own, isr.minLogStartOffset());
     }
 
     // ---- timed checks
@@ -437,7 +407,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         if (wasStalled || local.writes().isBlocked())
             isr.stalled();
         advanceHighWatermark();
-        checkDeletes();
+        deletes.check();
         isr.checkLag();
         appends.delayedAcks().release();
         recheckGate();
@@ -464,7 +434,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             isr.stalled();
         isr.timerFired(lateMs, isPause);
         produces.expire(context.nowMs());
-        deletes.expire(context.nowMs(), lowWatermark());
+        deletes.expire();
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.
         advanceHighWatermark();
         checkSilentFollowers();
@@ -486,7 +456,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             watchHeldWrites();
         if (!produces.isEmpty())
             timer.fireBy(Math.min(nextCheckMs(), produces.earliestDeadlineMs()));
-        timer.fireBy(deletes.earliestDeadlineMs());
+        deletes.setTimer();
     }
 
     private long nextCheckMs() {

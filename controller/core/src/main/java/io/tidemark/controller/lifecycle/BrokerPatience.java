@@ -17,8 +17,11 @@ final class BrokerPatience {
     /** No session is extended beyond this, which is Kafka's default. */
     static final int MAX_SESSION_MS = 9_000;
 
-    /** For how long a stalled broker keeps its async topics: by then the requests of most writers have timed out. */
-    static final int MAX_ASYNC_STALL_MS = 30_000;
+    /**
+     * For how long a stalled broker keeps its async topics. This is librdkafka's delivery timeout, the longest of the usual
+     * clients. After it they all discard records, so waiting loses more than a new leader does.
+     */
+    static final int MAX_ASYNC_STALL_MS = 300_000;
 
     /** A broker that has worked for this long no longer counts as flapping. */
     static final long FORGET_AFTER_MS = 60_000;

@@ -91,10 +91,10 @@ class DeferredFencingTest {
     }
 
     @Test
-    void stuckBrokerKeepsThemUntilItsWritersTimeOut() {
+    void stuckBrokerKeepsThemUntilItsWritersDiscardRecords() {
         start(ONLY_CLICKS);
         getsStuck(2);
-        fixture.runForMs(29_500);
+        fixture.runForMs(299_500);
         assertThat(clicks(1).leaderEpoch()).isZero();
         assertThat(clicks(0).isr().toList()).containsExactly(1, 3);
         assertThat(fixture.msUntilFenced(2)).isBetween(1L, 1_000L);

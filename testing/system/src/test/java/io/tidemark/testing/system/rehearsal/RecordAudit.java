@@ -41,7 +41,7 @@ record RecordAudit(ApplicationLibrary.WriteGuarantee guarantee, ApplicationHisto
                 history.read().size() - Set.copyOf(history.read()).size());
     }
 
-    private Stream<PlacedNumber> lost() {
+    Stream<PlacedNumber> lost() {
         return history.acknowledged().stream().filter(each -> !isStored(each));
     }
 

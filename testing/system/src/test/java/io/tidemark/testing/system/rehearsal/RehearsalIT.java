@@ -49,6 +49,8 @@ class RehearsalIT {
     /** The libraries commit their offsets every five seconds, or more often. */
     private static final int FIRST_COMMITS_MS = 6_000;
 
+    /** As long as the usual timeout of a request. */
+    private static final int LONG_STALL_MS = 30_000;
     /** Above all numbers that the applications write to the first cluster. */
     private static final int FIRST_NUMBER_AFTER_RESTORE = 1_000_000;
 
@@ -137,14 +139,18 @@ class RehearsalIT {
     @Order(3)
     void wednesdayStallsAVolume() throws Exception {
         int node = shuffledNodes().getFirst();
+        long lostBefore = applications.audit();
         site.freezeVolume(node);
         try {
             Pause.ms(random.nextInt(3_000, 15_000));
             status.expect("diskStalled", node + " with " + site.logDirectory(node), List.of(node));
-            applications.expectProgress();
+            applications.expectProgress(each -> each.guarantee != ApplicationLibrary.WriteGuarantee.ACKS_1);
+            Pause.ms(LONG_STALL_MS);
         } finally {
             site.thawVolume(node);
         }
+        status.awaitHealthy();
+        assertThat(applications.audit()).as("the records lost since the start").isEqualTo(lostBefore);
     }
 
     @Test

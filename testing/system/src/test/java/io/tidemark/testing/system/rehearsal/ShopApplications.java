@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The steady load on a cluster: an application for each library. */
 final class ShopApplications implements AutoCloseable {
@@ -41,7 +42,12 @@ final class ShopApplications implements AutoCloseable {
 
     /** Expects each application to write and read new records in all its partitions, without a restart. */
     void expectProgress() throws Exception {
-        for (ShopApplication each : idleAfter(PATIENCE)) {
+        expectProgress(_ -> true);
+    }
+
+    /** As {@link #expectProgress()}, for the applications of some libraries. */
+    void expectProgress(Predicate<ApplicationLibrary> libraries) throws Exception {
+        for (ShopApplication each : idleAfter(PATIENCE, libraries)) {
             journal.fail(each.library() + " has been idle in a partition for " + PATIENCE.toSeconds() + " s");
             restart(each);
         }
@@ -49,7 +55,7 @@ final class ShopApplications implements AutoCloseable {
 
     /** Restarts the applications that make no progress within a time. */
     void restartIdle(Duration patience) throws Exception {
-        for (ShopApplication each : idleAfter(patience))
+        for (ShopApplication each : idleAfter(patience, _ -> true))
             restart(each);
     }
 
@@ -61,19 +67,27 @@ final class ShopApplications implements AutoCloseable {
         }
     }
 
-    /** Checks all that was acknowledged or read since the start, while the applications go on. */
-    void audit() throws Exception {
+    /**
+     * Checks all that was acknowledged or read since the start, while the applications go on.
+     *
+     * @return the number of lost records, including those that acks=1 does not cover
+     */
+    long audit() throws Exception {
         Map<ShopApplication, ApplicationHistory> histories = histories();
         expectProgress();
         Map<ShopApplication, ApplicationHistory> later = histories();
         Map<String, ShopTopic> topics = ShopTopic.readAll(login,
                 applications.stream().map(each -> each.library().topic()).toList());
-        histories.forEach(
-                (each, history) -> audit(each.library(), history, Objects.requireNonNull(later.get(each)),
-                        Objects.requireNonNull(topics.get(each.library().topic()))));
+        long lost = 0;
+        for (ShopApplication each : applications) {
+            lost += audit(each.library(), Objects.requireNonNull(histories.get(each)),
+                    Objects.requireNonNull(later.get(each)),
+                    Objects.requireNonNull(topics.get(each.library().topic())));
+        }
+        return lost;
     }
 
-    private void audit(ApplicationLibrary library, ApplicationHistory history, ApplicationHistory later,
+    private long audit(ApplicationLibrary library, ApplicationHistory history, ApplicationHistory later,
             ShopTopic topic) {
         RecordAudit audit = new RecordAudit(library.guarantee, history, Set.copyOf(later.read()), topic);
         journal.note(library + ": " + audit.summary());
@@ -81,11 +95,14 @@ final class ShopApplications implements AutoCloseable {
         if (later.startsFromBeginning() > knownStarts.getOrDefault(library, 0L))
             journal.fail(library + ": the reader has lost its position, and began again at offset 0");
         knownStarts.put(library, later.startsFromBeginning());
+        return audit.lost().count();
     }
 
-    private Set<ShopApplication> idleAfter(Duration patience) throws Exception {
+    private Set<ShopApplication> idleAfter(Duration patience, Predicate<ApplicationLibrary> libraries)
+            throws Exception {
         long deadline = System.nanoTime() + patience.toNanos();
         Map<ShopApplication, ApplicationHistory> idle = histories();
+        idle.keySet().removeIf(each -> !libraries.test(each.library()));
         while (!idle.isEmpty() && System.nanoTime() < deadline) {
             Pause.ms(POLL_MS);
             for (var each : Map.copyOf(idle).entrySet()) {

@@ -29,7 +29,7 @@ public record BrokerRecognition(Predicate<ApiRequest<?>> hasBrokerRights) implem
             ClientConnection connection = request.connection();
             if (!connection.isBroker() && claimsToBeBroker(api, request)) {
                 if (hasBrokerRights.test(request))
-                    connection.markAsBroker();
+                    connection.identity().markAsBroker();
                 if (!Probation.settle(connection)) {
                     responder.respondNothing();
                     return;

@@ -158,7 +158,7 @@ final class PluginAccessControl extends AccessControl {
     }
 
     private RequestContext context(ClientConnection connection, RequestHeader header) {
-        return plugin.context(header, connection.loginListenerName(), connection.principal(),
+        return plugin.context(header, connection.identity().loginListenerName(), connection.principal(),
                 connection.remoteAddress());
     }
 

@@ -67,7 +67,7 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
             return;
         }
         if (request.version() >= FIRST_WITH_SOFTWARE)
-            request.connection().announced(new ClientSoftware(request.body().clientSoftwareName(),
+            request.connection().identity().announced(new ClientSoftware(request.body().clientSoftwareName(),
                     request.body().clientSoftwareVersion()));
         responder.respond(withFeatures(apiVersions(), images.get(), request.version()));
     }

@@ -23,7 +23,7 @@ public final class BrokerRetention {
 
     /** Returns whether the response to this Metadata request must also list fenced and stale brokers. */
     public static boolean isNeededBy(ApiRequest<?> request) {
-        String software = request.connection().software().name();
+        String software = request.connection().identity().software().name();
         return request.version() >= FIRST_THAT_DROPS_BROKERS
                 && (software.contains("rdkafka") || software.startsWith("confluent-kafka"))
                 && request.connection().attribute(IS_TRANSACTIONAL).get() != null;

@@ -43,7 +43,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         implements
             ConnectionActivity.ClientFacts {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
-    private static final String BROKERS = "brokers";
 
     /** Only moves forward. While DRAINING, the socket is closed, and the frames that arrived before are handled. */
     private enum Phase {
@@ -73,11 +72,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private final ConnectionMute mute;
     private final ConnectionTimeouts timeouts;
     private final ConnectionActivity activity;
-    private volatile KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
-    private volatile ClientSoftware software = ClientSoftware.UNKNOWN;
-    private volatile @Nullable DelegatedUser delegate;
-    private volatile String user = "";
-    private boolean isBroker;
+    private final ClientIdentity identity;
     private volatile Phase phase = Phase.OPEN;
     private Flow flow = Flow.READING;
     private boolean isResumeScheduled;
@@ -89,6 +84,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         this.channel = channel;
         this.context = context;
         this.receiver = receiver;
+        identity = new ClientIdentity(channel, context.listenerName());
         shard = new ConnectionShard(channel, host);
         affinity = new ShardAffinity(host, moves, context.clock());
         memory = new ConnectionMemory(this, receiver, context);
@@ -114,7 +110,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Notes that a shard has a part in the current request; the connection moves to the one that has most. On the shard. */
     public void uses(Shard ofPartitions) {
-        EventLoopShard target = affinity.vote(ofPartitions, isBroker);
+        EventLoopShard target = affinity.vote(ofPartitions, isBroker());
         if (target != null && !isDisconnected())
             shard.tryMoveTo(target, new HostChange());
     }
@@ -127,11 +123,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** Returns the client's address, or the loopback address after the connection has closed. */
     @Override
     public InetAddress remoteAddress() {
-        DelegatedUser user = delegate;
-        if (user != null)
-            return user.address();
-        return socketAddress() instanceof InetSocketAddress remote ? remote.getAddress()
-                : InetAddress.getLoopbackAddress();
+        return identity.address();
     }
 
     /** Returns the client's port, or 0 after the connection has closed. */
@@ -143,7 +135,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** Returns the principal that the client is authenticated as; the anonymous one without authentication. */
     @Override
     public KafkaPrincipal principal() {
-        return principal;
+        return identity.principal();
+    }
+
+    public ClientIdentity identity() {
+        return identity;
     }
 
     LoginOrigin origin() {
@@ -155,39 +151,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         requests.identify();
     }
 
-    /** Sets the principal of all further requests. A broker that logs in again does not end a delegation. */
-    void authenticated(KafkaPrincipal client) {
-        if (!isDelegated())
-            setPrincipal(client);
-    }
-
-    /** Serves all further requests as those of a user of the console. On the shard. */
-    public void delegateTo(DelegatedUser user) {
-        delegate = user;
-        setPrincipal(user.principal());
-    }
-
-    private void setPrincipal(KafkaPrincipal client) {
-        principal = client;
-        if (!isBroker)
-            user = client.equals(KafkaPrincipal.ANONYMOUS) ? remoteAddress().getHostAddress()
-                    : client.toString();
-    }
-
-    /** Returns whose share of the memory the connection uses: its principal's, or without one its address's. */
-    String user() {
-        return user;
-    }
-
-    /** Exempts the connection from waiting for the memory of clients. On the shard. */
-    public void markAsBroker() {
-        isBroker = true;
-        user = BROKERS;
-    }
-
     /** Whether another broker has opened the connection, as far as its requests have shown. On the shard. */
     public boolean isBroker() {
-        return isBroker;
+        return identity.isBroker();
     }
 
     /**
@@ -201,31 +167,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
     @Override
     public boolean isDelegated() {
-        return delegate != null;
-    }
-
-    /** Returns the name of the listener by whose rules the client has logged in. */
-    public String loginListenerName() {
-        DelegatedUser user = delegate;
-        return user == null ? listenerName() : user.listener();
-    }
-
-    public ClientSoftware software() {
-        return software;
+        return identity.isDelegated();
     }
 
     @Override
     public String library() {
-        return software.equals(ClientSoftware.UNKNOWN) ? "" : software.name() + " " + software.version();
+        return identity.library();
     }
 
     public ConnectionActivity activity() {
         return activity;
-    }
-
-    /** Sets the software that the client names in ApiVersions. */
-    public void announced(ClientSoftware announced) {
-        software = announced;
     }
 
     /** Returns the place of a stage's state about this connection, which ends with it. */
@@ -242,7 +193,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelActive(ChannelHandlerContext unused) {
-        setPrincipal(principal);
+        identity.onConnected();
         activity.onOpened(context.counters().clientsOf(shard.host()));
         requests.start(receiver);
         timeouts.start(() -> responses.size() > 0 || mute.isActive() || !memory.mayRead());
@@ -268,7 +219,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         try {
             ByteBuf frame;
             while (next != Flow.YIELDING && (frame = nextFrame()) != null) {
-                requests.receive(frame, timeouts.markActive());
+                dispatch(frame);
                 if (mustYield(startNanos)) {
                     next = Flow.YIELDING;
                     // A timer, since the shard would run a task before it polls its sockets again.
@@ -287,6 +238,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         } finally {
             flow = next;
         }
+    }
+
+    /** A writer that has disconnected sends all its pipelined requests again, so the handlers must know of that early. */
+    private void dispatch(ByteBuf frame) {
+        long nowNanos = timeouts.markActive();
+        if (responses.size() > 0)
+            drain.checkPeer(nowNanos);
+        requests.receive(frame, nowNanos);
     }
 
     private @Nullable ByteBuf nextFrame() {

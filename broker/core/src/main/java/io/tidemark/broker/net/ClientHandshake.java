@@ -44,7 +44,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         }
         try {
             security.principal(tls.engine().getSession(), connection.remoteAddress())
-                    .ifPresent(connection::authenticated);
+                    .ifPresent(connection.identity()::authenticated);
             connection.onEncrypted();
             context.pipeline().remove(this);
         } catch (IOException | RuntimeException e) {

@@ -23,14 +23,14 @@ final class ConnectionHeap {
     ConnectionHeap(ClientConnection connection, ListenerContext context) {
         this.connection = connection;
         this.context = context;
-        share = context.memory().decoded().share(connection::user,
+        share = context.memory().decoded().share(connection.identity()::user,
                 () -> connection.shard().dispatch(this::evict, () -> {}));
     }
 
     /** Counts a message until {@link #release}, or closes the connection and returns false if there is no room. */
     boolean take(long messageBytes, boolean isOfFollower) {
         long growth = shared(bytes + messageBytes) - share.bytes();
-        if (growth > 0 && !context.memory().hasHeapFor(growth, connection.user(),
+        if (growth > 0 && !context.memory().hasHeapFor(growth, connection.identity().user(),
                 isOfFollower || connection.isBroker())) {
             close();
             return false;

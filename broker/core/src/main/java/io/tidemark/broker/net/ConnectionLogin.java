@@ -145,7 +145,7 @@ final class ConnectionLogin {
             case AuthenticationStep.Evaluate evaluate -> evaluate(evaluate, responder);
             case AuthenticationStep.Respond(ApiMessage response) -> {
                 authentication.principal().ifPresent(principal -> {
-                    connection.authenticated(principal);
+                    connection.identity().authenticated(principal);
                     receiver.limit(WireLimits.REQUESTS.withMaxFrameBytes(context.limits().maxFrameBytes()));
                     timeout.cancel();
                 });

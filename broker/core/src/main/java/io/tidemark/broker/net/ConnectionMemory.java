@@ -101,8 +101,8 @@ final class ConnectionMemory {
                 && !connection.isBroker();
         isPresumedFast = !isSlow && !connection.isBroker();
         next = memory.reserve(connection.shard().host(), connection.shard(),
-                isSlow ? FrameMemory.SLOW_SENDERS : connection.user(), receiver.nextLength(), isWrite,
-                connection::regulate);
+                isSlow ? FrameMemory.SLOW_SENDERS : connection.identity().user(), receiver.nextLength(),
+                isWrite, connection::regulate);
     }
 
     /** Other requests than writes free their frames once they are decoded, and those of brokers must never wait. */

@@ -47,7 +47,7 @@ final class RequestDispatch {
         context.security().plugin().ifPresent(plugin -> {
             isIdentifying = true;
             LoginThreads.deliver(plugin.identify(connection.origin()), connection.shard(), principal -> {
-                connection.authenticated(principal);
+                connection.identity().authenticated(principal);
                 isIdentifying = false;
                 connection.regulate();
             }, objection -> context.security().refuse(connection, objection));

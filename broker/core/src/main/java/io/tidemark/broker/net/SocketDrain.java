@@ -1,5 +1,7 @@
 package io.tidemark.broker.net;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -27,9 +29,17 @@ final class SocketDrain extends ChannelOutboundHandlerAdapter {
     private static final int READ_BYTES = 64 << 10;
     private static final int READS_PER_TURN = 16;
 
+    /** Limits the system calls of {@link #checkPeer} on a busy connection. */
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
     private final Shard shard;
     private final BooleanSupplier isWriter;
+    /** Null with other transports. */
+    private @Nullable EpollSocketChannel epollSocket;
     private volatile boolean hasPeerClosed;
+    private long nextCheckNanos = Long.MIN_VALUE;
+    /** Whether this class reads the socket instead of Netty. */
+    private boolean isDraining;
     private boolean isReadScheduled;
 
     SocketDrain(Shard shard, BooleanSupplier isWriter) {
@@ -41,20 +51,34 @@ final class SocketDrain extends ChannelOutboundHandlerAdapter {
     void install(Channel channel) {
         if (!(channel instanceof EpollSocketChannel socket))
             return;
+        epollSocket = socket;
         RecvByteBufAllocator buffers = socket.config().getRecvByteBufAllocator();
         socket.config().setRecvByteBufAllocator(
                 () -> new PausingHandle(socket, (RecvByteBufAllocator.ExtendedHandle) buffers.newHandle()));
         socket.pipeline().addFirst(this);
     }
 
-    /** Returns whether the client has disconnected during a pause. The channel may still be open. Safe on any thread. */
+    /** Asks the kernel whether a writer has disconnected. Reading shows that only after the last buffered request. */
+    void checkPeer(long nowNanos) {
+        if (epollSocket == null || nowNanos < nextCheckNanos)
+            return;
+        nextCheckNanos = nowNanos + CHECK_INTERVAL_NANOS;
+        if (hasWriterClosed(epollSocket))
+            hasPeerClosed = true;
+    }
+
+    private boolean hasWriterClosed(EpollSocketChannel socket) {
+        return isWriter.getAsBoolean() && socket.isOpen() && socket.tcpInfo().state() != TCP_ESTABLISHED;
+    }
+
+    /** Returns whether the client is known to have disconnected. The channel may still be open. Safe on any thread. */
     boolean hasPeerClosed() {
         return hasPeerClosed;
     }
 
     @Override
     public void read(ChannelHandlerContext context) {
-        if (!hasPeerClosed) {
+        if (!isDraining) {
             context.read();
         } else if (!isReadScheduled && context.channel().config().isAutoRead()) {
             isReadScheduled = true;
@@ -101,19 +125,19 @@ final class SocketDrain extends ChannelOutboundHandlerAdapter {
 
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
-            if (!socket.config().isAutoRead() && !hasPeerClosed && isWriter.getAsBoolean() && socket.isOpen()
-                    && socket.tcpInfo().state() != TCP_ESTABLISHED) {
+            if (!socket.config().isAutoRead() && !isDraining && hasWriterClosed(socket)) {
+                isDraining = true;
                 hasPeerClosed = true;
                 // Cancels a read that the handler of TLS may have requested during the pause.
                 socket.config().setAutoRead(true).setAutoRead(false);
             }
-            return hasPeerClosed ? Unpooled.EMPTY_BUFFER : super.allocate(allocator);
+            return isDraining ? Unpooled.EMPTY_BUFFER : super.allocate(allocator);
         }
 
         /** Netty reports a read of no bytes as the end of the stream. */
         @Override
         public void lastBytesRead(int bytes) {
-            super.lastBytesRead(hasPeerClosed ? 0 : bytes);
+            super.lastBytesRead(isDraining ? 0 : bytes);
         }
 
         @Override

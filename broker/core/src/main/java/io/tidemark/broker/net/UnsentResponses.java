@@ -59,7 +59,8 @@ final class UnsentResponses {
         this.context = context;
         shard = connection.shard();
         queued = new WaitingResponses(connection, channel, context, this::onPieceDone);
-        held = context.unsent().share(connection::user, () -> shard.dispatch(this::evict, () -> {}));
+        held = context.unsent().share(connection.identity()::user,
+                () -> shard.dispatch(this::evict, () -> {}));
     }
 
     /**

@@ -225,7 +225,7 @@ class ClientMemoryLimitTest {
         try (TestNetwork network = new TestNetwork(LIMITS, MANY);
                 RawClient broker = network.client();
                 RawClient member = network.client()) {
-            network.sender = ClientConnection::markAsBroker;
+            network.sender = connection -> connection.identity().markAsBroker();
             broker.send(metadata(0));
             network.request(0);
             network.sender = _ -> {};

@@ -1,5 +1,7 @@
 package io.tidemark.broker.net;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -60,6 +62,38 @@ class SocketDrainTest {
             }
             Waits.until("nothing is left", () -> network.ended.get() == 1 && network.connectionCount() == 0
                     && network.memory.used() == 0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void disconnectDuringAStallIsNoticedBeforeTheSecondRequest(boolean isReset) throws Exception {
+        assumeTrue(Epoll.isAvailable(), "Only epoll reports the state of a socket.");
+        List<Boolean> wasDisconnected = new CopyOnWriteArrayList<>();
+        CompletableFuture<Void> stalled = new CompletableFuture<>();
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        try (TestNetwork network = new TestNetwork(LIMITS, Integer.MAX_VALUE)) {
+            try (RawClient client = connect(network.port(), isReset)) {
+                client.send(produce(0, 100));
+                network.request(0).responder().respond(new ProduceResponseData());
+                client.receive();
+                network.sender = connection -> wasDisconnected.add(connection.isDisconnected());
+                network.request(0).connection().shard().execute(() -> {
+                    stalled.complete(null);
+                    resumed.join();
+                });
+                stalled.get();
+                for (int i = 1; i <= WRITES; i++)
+                    client.send(produce(i, 100));
+            } finally {
+                resumed.complete(null);
+            }
+            network.request(WRITES);
+            for (int i = 1; i <= WRITES; i++)
+                network.request(i).responder().respond(new ProduceResponseData());
+
+            assertThat(wasDisconnected).containsExactly(false, true, true);
+            Waits.until("nothing is left", () -> network.ended.get() == 1 && network.connectionCount() == 0);
         }
     }
 

@@ -48,7 +48,7 @@ public final class DelegationHandler {
         LoginThreads.deliver(
                 threads.submit(() -> DelegatedUser.decode(call.arguments(), node.settings().get())),
                 connection.shard(), user -> {
-                    connection.delegateTo(user);
+                    connection.identity().delegateTo(user);
                     respond.accept(new NodeStatusBody(call.result().setDelegated(true).build()));
                 }, objection -> respond.accept(refusal(objection.sentence())));
     }

@@ -77,7 +77,7 @@ public final class TelemetryService implements BrokerService {
 
     private static ClientDescription describe(ApiRequest<?> request, Uuid instanceId) {
         return new ClientDescription(instanceId, Objects.requireNonNullElse(request.clientId(), ""),
-                request.connection().software(),
+                request.connection().identity().software(),
                 request.connection().remoteAddress().getHostAddress(),
                 request.connection().remotePort());
     }

@@ -75,10 +75,9 @@ final class RepairAttempt {
     /** Stops; {@code then} runs once no thread uses the log, and the end is not reported. */
     void stop(Runnable then) {
         isOver = true;
-        if (working || !canStop())
-            whenStopped.add(then);
-        else
-            close(then);
+        whenStopped.add(then);
+        if (!working && canStop())
+            close(() -> whenStopped.forEach(Runnable::run));
     }
 
     /** Whether the log is consistent, so that the attempt may stop here. */
@@ -98,6 +97,7 @@ final class RepairAttempt {
             then.run();
             return;
         }
+        working = true;
         replica.onIo(() -> {
             copies.close();
             if (openPatch != null)

@@ -265,7 +265,8 @@ public final class ReplicaRepair {
             return;
         }
         now.stop(() -> {
-            free();
+            if (now.equals(running)) // else an earlier pause has freed its slot
+                free();
             whenPaused.run();
         });
     }

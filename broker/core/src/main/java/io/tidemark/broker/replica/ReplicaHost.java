@@ -290,7 +290,7 @@ public final class ReplicaHost {
         hasAppliedImage = true;
         if (kept != null)
             kept.onImage(dependencies.cache().get());
-        setThrottles();
+        applyBrokerConfig();
         TopicsImage topics = dependencies.cache().get().topics();
         shards.forEach(
                 each -> each.shard().execute(() -> each.traffic().forget(id -> topics.topic(id) == null)));
@@ -314,12 +314,13 @@ public final class ReplicaHost {
                     || resource.equals(ConfigResource.broker(brokerId));
         }
         if (defaultsChanged) {
-            setThrottles();
+            applyBrokerConfig();
             delta.after().topics().all().forEach(this::onConfig);
         }
     }
 
-    private void setThrottles() {
+    private void applyBrokerConfig() {
+        shards.forEach(each -> each.shard().execute(each::reconfigured));
         TopicSettings settings = dependencies.cache().settings();
         throttles.leader().setLimit(settings.setForBroker(ThrottleKeys.LEADER_REPLICATION_THROTTLED_RATE)
                 .orElse(ReplicationThrottle.UNLIMITED));

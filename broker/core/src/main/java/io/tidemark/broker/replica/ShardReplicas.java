@@ -55,6 +55,10 @@ public final class ShardReplicas {
         this.assignments = new QueuedAssignments(shard, lifecycle::assign);
     }
 
+    void reconfigured() {
+        periodic.reconfigured();
+    }
+
     public Shard shard() {
         return shard;
     }

@@ -1,5 +1,7 @@
 package io.tidemark.replication.shard;
 
+import org.jspecify.annotations.Nullable;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.DirtyPart;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
@@ -37,6 +39,11 @@ final class ShardCleaner {
     private final CleanerConfig config;
     private boolean stopped;
 
+    /** The timer of the wait with nothing to compact, which began at {@link #idleSinceMs}. */
+    private Shard.@Nullable Timer backoff;
+
+    private long idleSinceMs;
+
     ShardCleaner(ReplicaContext context, ShardPartitions partitions, CleanerConfig config) {
         this.context = context;
         this.partitions = partitions;
@@ -44,18 +51,33 @@ final class ShardCleaner {
     }
 
     void begin() {
-        scheduleCheck(config.backoffMs().getAsLong());
+        backOff(context.nowMs(), 1);
+    }
+
+    /** Applies a new {@code log.cleaner.backoff.ms} to the current wait. */
+    void reconfigured() {
+        if (backoff == null)
+            return;
+        backoff.cancel();
+        backOff(idleSinceMs, 1);
+    }
+
+    private void backOff(long sinceMs, long minMs) {
+        idleSinceMs = sinceMs;
+        long remainingMs = config.backoffMs().getAsLong() - (context.nowMs() - sinceMs);
+        backoff = context.shard().schedule(Math.max(minMs, remainingMs), this::check);
     }
 
     void stop() {
         stopped = true;
     }
 
-    private void scheduleCheck(long ms) {
-        context.shard().schedule(Math.max(1, ms), this::check);
+    private void checkAgain() {
+        context.shard().schedule(AGAIN_MS, this::check);
     }
 
     private void check() {
+        backoff = null;
         if (stopped)
             return;
         List<DueLog> due = new ArrayList<>();
@@ -74,9 +96,9 @@ final class ShardCleaner {
             return;
         DueLog next = due.poll();
         if (next == null)
-            scheduleCheck(Math.max(AGAIN_MS, config.backoffMs().getAsLong()));
+            backOff(context.nowMs(), AGAIN_MS);
         else if (!config.threads().tryAcquire())
-            scheduleCheck(AGAIN_MS);
+            checkAgain();
         else
             next.partition().cleaning().begin(config, () -> {
                 config.threads().release();
@@ -84,7 +106,7 @@ final class ShardCleaner {
                 if (due.size() > FEW_LOGS && context.nowMs() < turnEndMs)
                     context.shard().execute(() -> clean(due, turnEndMs));
                 else
-                    scheduleCheck(AGAIN_MS);
+                    checkAgain();
             });
     }
 }

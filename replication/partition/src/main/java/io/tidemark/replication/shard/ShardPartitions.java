@@ -104,6 +104,12 @@ public final class ShardPartitions {
         scrubber.begin();
     }
 
+    /** Applies a change of the broker's dynamic configuration. */
+    public void reconfigured() {
+        if (cleaner != null)
+            cleaner.reconfigured();
+    }
+
     /** Stops the sweeps. */
     public void stop() {
         stopped = true;

@@ -22,10 +22,11 @@ class ManyDirtyLogsTest {
             LogConfig.DEFAULT.with(new LogConfig.Rolling(100, Long.MAX_VALUE, 0, 1 << 20, 4_096))
                     .with(new LogConfig.Compaction(true, 0.1, 0, Long.MAX_VALUE, 1_000)),
             1);
+    private long backoffMs = 100;
     private long bytesPerSecond = Long.MAX_VALUE;
     private final CleanerConfig config = new CleanerConfig(
             new BackgroundCopyThrottle(1, () -> bytesPerSecond, it.scheduler.clock().monotonicNanos()),
-            () -> 1 << 20, () -> 100);
+            () -> 1 << 20, () -> backoffMs);
     private int opened;
 
     private ShardPartitions shardWithDirtyLogs(int count) {
@@ -45,6 +46,19 @@ class ManyDirtyLogsTest {
 
     private static long compacted(ShardPartitions shard) {
         return shard.all().stream().filter(each -> each.log().cleanedUpTo() > 0).count();
+    }
+
+    @Test
+    void lowerBackoffShortensTheCurrentWait() {
+        backoffMs = 3_600_000;
+        ShardPartitions shard = shardWithDirtyLogs(1);
+        it.passMs(1_000);
+        backoffMs = 2_000;
+        it.run(shard::reconfigured);
+        it.passMs(900);
+        assertThat(compacted(shard)).isZero();
+        it.passMs(200);
+        assertThat(compacted(shard)).isOne();
     }
 
     @Test

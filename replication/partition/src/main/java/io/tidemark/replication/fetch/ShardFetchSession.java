@@ -139,6 +139,10 @@ public final class ShardFetchSession {
             int limit = Math.max(0, Math.min(fetch.maxBytes(), limits.maxBytes - foundBytes));
             FetchedPartition now = here == null ? FetchedPartition.failed(finder.errorForMissing(id))
                     : readFrom(here, limit);
+            if (isRemoved) {
+                now.release();
+                return false;
+            }
             isNewPosition = here == null;
             found = now;
             setLoading(now.isLoading());
@@ -331,6 +335,8 @@ public final class ShardFetchSession {
         limits = newLimits;
         pending = callback;
         readQueued();
+        if (pending == null)
+            return;
         if (isEnough()) {
             answer();
             return;
@@ -347,12 +353,13 @@ public final class ShardFetchSession {
     }
 
     private void scheduleOffsetUpdate() {
-        if (hasOffsetUpdate && offsetUpdateTimer == null && limits.offsetUpdateWaitMs < limits.maxWaitMs)
+        if (pending != null && hasOffsetUpdate && offsetUpdateTimer == null && limits.offsetUpdateWaitMs < limits.maxWaitMs)
             offsetUpdateTimer = shard.schedule(limits.offsetUpdateWaitMs, this::completeNow);
     }
 
+    /** A follower's read can commit writes. Their responses may evict its connection, which closes this session. */
     private void readQueued() {
-        for (int left = queue.size(); left > 0; left--) {
+        for (int left = queue.size(); left > 0 && pending != null; left--) {
             SessionPartition partition = queue.remove();
             partition.isQueued = false;
             if (!partition.isRemoved && partition.read())

@@ -27,6 +27,25 @@ class ShardFetchSessionTest {
     private final TestFetchSessions sessions = new TestFetchSessions(it);
     private final List<FetchedPartition> results = sessions.results;
 
+    /** The response to the producer may exceed the memory for responses, which closes the follower's connection. */
+    @Test
+    void sessionMayBeClosedByAWriteThatItsFetchCommits() {
+        it.lead(1, 1, 2);
+        Partition other = it.openAnother(1);
+        ShardFetchSession session = new ShardFetchSession(it.shard, sessions);
+        it.produce(ALL);
+        it.produce(ALL);
+        it.run(() -> {
+            it.partition.addPendingFetch(session::close);
+            session.put(it.partition.id(), follower(1));
+            session.put(other.id(), follower(1));
+        });
+        again(session, 500);
+        it.passMs(500);
+        assertThat(it.log.highWatermark()).isOne();
+        assertThat(results).isEmpty();
+    }
+
     @Test
     void followerFetchIsWokenByAnAppend() {
         it.lead(1, 1, 2);

@@ -59,7 +59,11 @@ public record AtomicFile(Disk disk, Path path) {
      * and syncs it again.
      */
     public void writeTemporary(String content) throws IOException {
-        write(bytes(content), false);
+        writeTemporary(bytes(content));
+    }
+
+    public void writeTemporary(ByteBuffer content) throws IOException {
+        write(content, false);
     }
 
     private void write(ByteBuffer content, boolean isForced) throws IOException {
@@ -87,7 +91,8 @@ public record AtomicFile(Disk disk, Path path) {
         disk.rename(temporary(), path);
     }
 
-    private Path temporary() {
+    /** The file that has the new content until {@link #takeName}. */
+    public Path temporary() {
         return path.resolveSibling(path.getFileName() + TEMPORARY_SUFFIX);
     }
 

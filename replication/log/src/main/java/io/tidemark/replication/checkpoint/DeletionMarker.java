@@ -22,7 +22,8 @@ public record DeletionMarker(Disk disk, Path directory) {
         return names.stream().mapToLong(DeletionMarker::offsetIn).reduce(0, Math::max);
     }
 
-    private static long offsetIn(String name) {
+    /** Returns the offset in the name of a marker; {@link OffsetFileName#NONE} for any other file. */
+    public static long offsetIn(String name) {
         return name.startsWith(PREFIX) ? OffsetFileName.offsetIn(name.substring(PREFIX.length()), "")
                 : OffsetFileName.NONE;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.segment.Segment;
@@ -173,6 +174,15 @@ public final class ClosedLogState {
         }
     }
 
+    /** Renames the removed segments that the stop has left. A crash could leave a gap if they were simply deleted. */
+    private static void finishDeletion(SegmentFiles files, List<String> names, long firstKept)
+            throws IOException {
+        List<Segment> removed = names.stream().map(name -> OffsetFileName.offsetIn(name, SegmentFiles.LOG))
+                .filter(base -> base != OffsetFileName.NONE && base < firstKept).sorted()
+                .map(base -> new Segment(files, base, 0)).toList();
+        new SegmentDeletion(files, removed, firstKept).mark();
+    }
+
     /** Deletes files that no longer belong to the log; returns false if a compaction was interrupted. */
     private static boolean deleteLeftovers(SegmentFiles files, SegmentList segments) throws IOException {
         Disk disk = files.environment().disk();
@@ -180,9 +190,10 @@ public final class ClosedLogState {
         List<String> names = disk.names(directory);
         if (SegmentSwap.recover(disk, directory, names))
             return false;
+        finishDeletion(files, names, segments.first().baseOffset());
         Set<Long> bases = new HashSet<>();
         for (int i = 0; i < segments.count(); i++) bases.add(segments.get(i).baseOffset());
-        for (String name : names)
+        for (String name : disk.names(directory))
             if (SegmentFiles.isLeftover(name, bases))
             disk.delete(directory.resolve(name));
         return true;

@@ -40,8 +40,17 @@ final class FlushStage<T> {
         return completed.get() == items.size();
     }
 
-    /** The completed part, from 0 to 1. */
-    double progress() {
-        return isComplete() ? 1 : (double) completed.get() / items.size();
+    /** Completes a stage that has not begun, without running its steps. */
+    void skip() {
+        taken.set(items.size());
+        completed.set(items.size());
+    }
+
+    int steps() {
+        return items.size();
+    }
+
+    int completedSteps() {
+        return completed.get();
     }
 }

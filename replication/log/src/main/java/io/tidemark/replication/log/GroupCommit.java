@@ -26,7 +26,7 @@ public final class GroupCommit {
     static final int MAX_ROLLS = 2_048;
 
     /** The same while expired segments stay because they are not flushed. */
-    static final int MAX_ROLLS_BEYOND_RETENTION = 16;
+    static final int MAX_ROLLS_BEYOND_RETENTION = 4 * LogFlush.MIN_SEGMENTS_FOR_BULK_SYNC;
 
     private final PartitionLog log;
     private final Shard shard;

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import java.util.ArrayList;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.checkpoint.AtomicFile;
@@ -30,29 +31,41 @@ import org.jspecify.annotations.Nullable;
  * these files.
  */
 public final class LogFlush {
-    /** Three of a closed segment's five syncs are for its files, and two for its snapshot. */
-    private static final double SHARE_OF_FILES = 0.6;
+    /** From this many closed segments on, one sync of the file system replaces the four that each takes. */
+    static final int MIN_SEGMENTS_FOR_BULK_SYNC = 16;
 
     private final Disk disk;
     private final Path directory;
-    private final FlushStage<Path> closedFiles;
-    private final FlushStage<PendingSnapshot> snapshots;
+    private final FlushStage<Path> fileSyncs;
+
+    /** In this order, a snapshot gets its name only after it and the records that it covers are on disk. */
+    private final List<FlushStage<?>> stages;
+
     private final Covered changes;
     private final @Nullable String abortedCounts;
     private final @Nullable SharedFile active;
+    private final long segments;
     private final long upTo;
     private final long decidedUpTo;
 
     /**
      * @param active the active segment; null if it is among the closed files
      * @param abortedCounts the text of the file with the sizes of the transaction indexes; null if it stays
+     * @param allowsBulkSync whether it may sync the file system instead of each file
      */
     LogFlush(SegmentFiles files, List<Path> closedFiles, @Nullable SharedFile active, Covered changes,
-            @Nullable String abortedCounts, long upTo, ProducerStates producers) {
+            @Nullable String abortedCounts, long upTo, ProducerStates producers, boolean allowsBulkSync) {
         this.disk = files.environment().disk();
         this.directory = files.directory();
-        this.closedFiles = new FlushStage<>(closedFiles, this::forceIfThere);
-        this.snapshots = new FlushStage<>(oneForEachOffset(changes.snapshots()), this::write);
+        List<PendingSnapshot> snapshots = oneForEachOffset(changes.snapshots());
+        List<Path> unsynced = new ArrayList<>(closedFiles);
+        snapshots.forEach(each -> unsynced.add(fileOf(each).temporary()));
+        this.segments = closedFiles.stream().filter(each -> each.toString().endsWith(SegmentFiles.LOG)).count();
+        boolean isBulk = allowsBulkSync && segments >= MIN_SEGMENTS_FOR_BULK_SYNC;
+        this.fileSyncs = new FlushStage<>(unsynced, this::forceIfThere);
+        this.stages = List.of(new FlushStage<>(snapshots, each -> fileOf(each).writeTemporary(each.encode())),
+                new FlushStage<>(isBulk ? List.of(directory) : List.of(), this::syncFileSystem), fileSyncs,
+                new FlushStage<>(snapshots, each -> fileOf(each).takeName()));
         this.changes = changes;
         this.abortedCounts = abortedCounts;
         this.active = active;
@@ -82,12 +95,11 @@ public final class LogFlush {
     /** Runs the flush, once; blocks. On any thread. */
     public void run() throws IOException {
         try {
-            closedFiles.run(TimeSlice.ENDLESS);
-            snapshots.run(TimeSlice.ENDLESS);
+            for (FlushStage<?> stage : stages) stage.run(TimeSlice.ENDLESS);
             for (var each : replacements().entrySet()) each.getKey().write(each.getValue());
             if (active != null)
                 active.file().force();
-            if (changes.hasDirectoryChanged())
+            if (changes.hasDirectoryChanged() || rolls() > 0)
                 disk.syncDirectory(directory);
         } finally {
             release();
@@ -101,7 +113,7 @@ public final class LogFlush {
      * @return whether the flush is complete
      */
     boolean runFirstSlice(BooleanSupplier isSliceOver) throws IOException {
-        if (rolls() > 1) {
+        if (segments > 1) {
             try {
                 for (FlushStage<?> stage = currentStage(); stage != null; stage = currentStage()) {
                     stage.run(isSliceOver);
@@ -117,17 +129,16 @@ public final class LogFlush {
         return true;
     }
 
-    /** The first incomplete stage, or null. No snapshot is written before the records that it covers are on disk. */
+    /** The first incomplete stage, or null. */
     @Nullable
     FlushStage<?> currentStage() {
-        if (!closedFiles.isComplete())
-            return closedFiles;
-        return snapshots.isComplete() ? null : snapshots;
+        return stages.stream().filter(stage -> !stage.isComplete()).findFirst().orElse(null);
     }
 
     /** The completed part of the stages, from 0 to 1. */
     double progress() {
-        return SHARE_OF_FILES * closedFiles.progress() + (1 - SHARE_OF_FILES) * snapshots.progress();
+        return (double) stages.stream().mapToInt(FlushStage::completedSteps).sum()
+                / stages.stream().mapToInt(FlushStage::steps).sum();
     }
 
     /** The number of rolls that it covers; each has left a snapshot. */
@@ -147,8 +158,13 @@ public final class LogFlush {
         return List.copyOf(byOffset.values());
     }
 
-    private void write(PendingSnapshot snapshot) throws IOException {
-        new ProducerSnapshots(disk, directory).write(snapshot.offset(), snapshot.encode());
+    private AtomicFile fileOf(PendingSnapshot snapshot) {
+        return new ProducerSnapshots(disk, directory).file(snapshot.offset());
+    }
+
+    private void syncFileSystem(Path path) throws IOException {
+        if (disk.syncFileSystem(path))
+            fileSyncs.skip();
     }
 
     /** The small files to replace. */

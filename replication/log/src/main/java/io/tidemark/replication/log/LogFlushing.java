@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.TransactionIndex;
@@ -97,7 +98,7 @@ public final class LogFlushing {
         unsynced.directoryChanged();
         List<Path> all = unflushedFiles(segments.count());
         last = new LogFlush(files, all, null, unsynced.beginFlush(), aborted.unwrittenCounts(),
-                offsets.logEndOffset(), producers.states());
+                offsets.logEndOffset(), producers.states(), allowsBulkSync());
     }
 
     /** The result of {@link #prepareLast}, or null. */
@@ -120,6 +121,8 @@ public final class LogFlushing {
             found.add(files.path(base, SegmentFiles.OFFSET_INDEX));
             found.add(files.path(base, SegmentFiles.TIME_INDEX));
             found.add(files.path(base, TransactionIndex.SUFFIX));
+            if (i + 1 < segments.count()) // a recovery writes this snapshot without a sync
+                found.add(files.path(segments.get(i + 1).baseOffset(), ProducerSnapshots.SUFFIX));
         }
         return found.reversed();
     }
@@ -131,7 +134,12 @@ public final class LogFlushing {
         // Recovery counts the active segment's aborted transactions again, so only a roll or a shutdown writes them.
         String counts = closed.isEmpty() && changes.snapshots().isEmpty() ? null : aborted.unwrittenCounts();
         return new LogFlush(files, closed, active, changes, counts, offsets.logEndOffset(),
-                producers.states());
+                producers.states(), allowsBulkSync());
+    }
+
+    /** No acknowledgement may rely on {@code syncfs}, which does not report failed writes before Linux 5.8. */
+    private boolean allowsBulkSync() {
+        return config.get().flushing().messages() > 1;
     }
 
     /** Cancels a flush that will not run: the next one covers its work. */

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
@@ -293,6 +294,8 @@ public final class LogRecovery {
             if (base >= 0)
                 logs.add(base);
         }
+        if (SegmentDeletion.recover(files, names, logs))
+            names = disk.names(files.directory());
         wasBeingTruncated = names.contains(LogMarker.TRUNCATING.fileName);
         isMarkedGapless = names.contains(LogMarker.GAPLESS.fileName);
         isMarkedLost = names.contains(LogMarker.LOST_START.fileName);
@@ -417,7 +420,7 @@ public final class LogRecovery {
             if (recovery.truncatedBytes() > 0 && end >= flushedUpTo)
                 dropFrom(segments, i + 1, end);
             if (i < segments.count() - 1)
-                close(parts.producers().states(), segments.get(i), segments.get(i + 1).baseOffset());
+                close(parts, segments.get(i), segments.get(i + 1).baseOffset());
         }
         return end;
     }
@@ -443,11 +446,18 @@ public final class LogRecovery {
     }
 
     /** Completes the rolling of a segment, which a crash may have interrupted; the snapshot may have been lost. */
-    private void close(ProducerStates producers, Segment closed, long nextBaseOffset) throws IOException {
+    private void close(LogParts parts, Segment closed, long nextBaseOffset) throws IOException {
         closed.seal();
+        ProducerStates producers = parts.producers().states();
         if (producers.producerIdCount() == 0)
             return;
-        files.producerSnapshots().write(nextBaseOffset,
-                ProducerSnapshot.encode(producers));
+        AtomicFile snapshot = files.producerSnapshots().file(nextBaseOffset);
+        if (nextBaseOffset <= checkpointedOffsets.recoveryPoint()) {
+            snapshot.write(ProducerSnapshot.encode(producers));
+        } else {
+            // The next flush syncs it with its segment. Until then, each recovery writes it again.
+            snapshot.writeUnsynced(ProducerSnapshot.encode(producers));
+            parts.unsynced().directoryChanged();
+        }
     }
 }

@@ -1,5 +1,10 @@
 package io.tidemark.replication.log;
 
+import java.util.ArrayList;
+import io.tidemark.replication.checkpoint.OffsetFileName;
+import io.tidemark.replication.checkpoint.DeletionMarker;
+import java.util.stream.Stream;
+import java.util.NavigableSet;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
@@ -43,7 +48,21 @@ public final class SegmentDeletion {
         this.deletedBelow = deletedBelow;
         this.disk = files.environment().disk();
         this.files = files;
-        this.baseOffsets = segments.stream().map(Segment::baseOffset).toList();
+        this.baseOffsets = new ArrayList<>(segments.stream().map(Segment::baseOffset).toList());
+    }
+
+    /**
+     * Takes over the segments of the preceding deletion, so that both share their syncs. No thread may be working on
+     * either of them.
+     *
+     * @return false if that one has been started or cancelled, or belongs to another log
+     */
+    public boolean tryAbsorb(SegmentDeletion preceding) {
+        if (!files.equals(preceding.files) || preceding.started.get())
+            return false;
+        preceding.abandon();
+        baseOffsets.addAll(0, preceding.baseOffsets);
+        return true;
     }
 
     /** Whether there is nothing to delete. */
@@ -52,9 +71,8 @@ public final class SegmentDeletion {
     }
 
     /**
-     * Renames the files, one segment after the other, and syncs each rename before the next, so that the log never has
-     * a gap. Does nothing the second time, or if the log was truncated, emptied or retired meanwhile, since other files
-     * may have the names then.
+     * Renames the files, and syncs the renames. Does nothing the second time, or if the log was truncated, emptied or
+     * retired meanwhile, since other files may have the names then.
      */
     public void mark() throws IOException {
         if (start())
@@ -76,15 +94,68 @@ public final class SegmentDeletion {
 
     private boolean markRemaining(BooleanSupplier isSliceOver) throws IOException {
         while (markedSegments < baseOffsets.size()) {
-            long baseOffset = baseOffsets.get(markedSegments++);
-            mark(files.path(baseOffset, SegmentFiles.LOG));
-            disk.syncDirectory(files.directory());
-            for (String suffix : OTHER_SUFFIXES) mark(files.path(baseOffset, suffix));
+            markBatch(isSliceOver);
             if (isSliceOver.getAsBoolean())
                 break;
         }
         done = markedSegments == baseOffsets.size();
         return done;
+    }
+
+    /**
+     * A log's first segments share a sync, since {@link #recover} closes a gap among them. Any other segment is synced
+     * before the next one.
+     */
+    private void markBatch(BooleanSupplier isSliceOver) throws IOException {
+        int first = markedSegments;
+        do {
+            Path log = files.path(baseOffsets.get(markedSegments++), SegmentFiles.LOG);
+            if (!tryRename(log)) {
+                // This leaves no name by which a recovery could find a gap.
+                disk.syncDirectory(files.directory());
+                disk.delete(log);
+            }
+        } while (deletedBelow > 0 && markedSegments < baseOffsets.size() && !isSliceOver.getAsBoolean());
+        disk.syncDirectory(files.directory());
+        for (long baseOffset : baseOffsets.subList(first, markedSegments)) {
+            for (String suffix : OTHER_SUFFIXES) {
+                Path path = files.path(baseOffset, suffix);
+                if (!tryRename(path))
+                    disk.delete(path);
+            }
+        }
+    }
+
+    /**
+     * Completes a batch of which a crash has kept only some renames: deletes the files before the last renamed segment.
+     * That segment must be below a {@link DeletionMarker} at which a segment begins; other markers may be outdated.
+     *
+     * @param names the files in the log's directory
+     * @param logs the base offsets of its segments; the deleted ones are removed
+     * @return whether a file was deleted
+     */
+    static boolean recover(SegmentFiles files, List<String> names, NavigableSet<Long> logs) throws IOException {
+        long marker = names.stream().mapToLong(DeletionMarker::offsetIn).filter(logs::contains).max().orElse(0);
+        long lastRenamed = names.stream()
+                .mapToLong(name -> OffsetFileName.offsetIn(name, SegmentFiles.LOG + SegmentFiles.DELETED))
+                .filter(offset -> offset < marker).max().orElse(OffsetFileName.NONE);
+        if (lastRenamed == OffsetFileName.NONE)
+            return false;
+        logs.headSet(lastRenamed).clear();
+        List<String> remains = names.stream().filter(name -> isSegmentFileBelow(name, logs.first())).toList();
+        if (remains.isEmpty())
+            return false;
+        Disk disk = files.environment().disk();
+        disk.syncDirectory(files.directory()); // a clean stop does not wait for the sync of the renames
+        for (String name : remains) disk.delete(files.directory().resolve(name));
+        disk.syncDirectory(files.directory());
+        return true;
+    }
+
+    private static boolean isSegmentFileBelow(String name, long offset) {
+        return Stream.concat(Stream.of(SegmentFiles.LOG), OTHER_SUFFIXES.stream())
+                .mapToLong(suffix -> OffsetFileName.offsetIn(name, suffix))
+                .anyMatch(base -> base != OffsetFileName.NONE && base < offset);
     }
 
     /** Whether the names are free, or will never be touched. */
@@ -98,18 +169,19 @@ public final class SegmentDeletion {
             done = true;
     }
 
-    private void mark(Path path) throws IOException {
+    /** Returns false if the directory cannot grow for the new name. Readers of a file that is then deleted go on. */
+    private boolean tryRename(Path path) throws IOException {
         if (!disk.exists(path))
-            return;
+            return true;
         Path renamed = path.resolveSibling(path.getFileName() + SegmentFiles.DELETED);
         try {
             disk.rename(path, renamed);
             marked.add(renamed);
+            return true;
         } catch (IOException e) {
             if (!Disk.lackedSpace(e))
                 throw e;
-            // The directory cannot grow for the new name. Readers that have the file open go on.
-            disk.delete(path);
+            return false;
         }
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * and several run side by side while that queue is short. Owned by the log's shard.
  */
 final class SlicedFlush {
-    /** With five or more, segments would be flushed faster than they can be deleted, at one sync each. */
+    /** Leaves disk threads for other jobs. */
     static final int MAX_PARALLEL_SLICES = 4;
 
     /** A flush without a completed slice for this long holds nobody back: appends do not depend on syncs. */

@@ -52,12 +52,14 @@ final class LogCrashWorld {
         int[] pages = {64, 512, 4096};
         this.disk = new SimulatedDisk(seed, pages[random.nextInt(pages.length)]);
         for (int i = 0; i <= random.nextInt(2); i++) paths.add(Path.of("/data" + i));
-        int segmentBytes = 500 + random.nextInt(3000);
+        // Nearly each batch closes a tiny segment, so flushes and deletions cover many of them.
+        boolean hasTinySegments = seed % 4 == 1;
+        int segmentBytes = hasTinySegments ? 100 : 500 + random.nextInt(3000);
         this.config = LogConfig.DEFAULT
                 .with(new Rolling(segmentBytes, 60_000, random.nextInt(2) * 1000L, 10 << 20,
                         random.nextInt(300)))
                 .with(new Retention(random.oneIn(2) ? 15_000 : -1, random.oneIn(2) ? 4L * segmentBytes : -1))
-                .with(new Flushing(1, Long.MAX_VALUE));
+                .with(new Flushing(hasTinySegments ? Long.MAX_VALUE : 1, Long.MAX_VALUE));
         this.maxOpenSegments = 2 + random.nextInt(10);
     }
 

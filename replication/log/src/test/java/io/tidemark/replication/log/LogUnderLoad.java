@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import java.util.function.BooleanSupplier;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.ModelLog.Batch;
 import io.tidemark.replication.log.segment.SegmentList;
@@ -32,6 +33,7 @@ final class LogUnderLoad {
     private final List<Pending> unmarked = new ArrayList<>();
     private final List<SegmentDeletion> unremoved = new ArrayList<>();
     private @Nullable LogFlush flush;
+    private boolean flushHasBegun;
     private boolean flushHasRun;
 
     LogUnderLoad(TopicPartition partition, ModelLog model, PartitionLog log, LogDirectory directory,
@@ -142,17 +144,32 @@ final class LogUnderLoad {
         LogFlush running = flush;
         if (running == null) {
             flush = log.flushing().prepare();
+            flushHasBegun = false;
             flushHasRun = false;
         } else if (!flushHasRun) {
-            if (random.oneIn(10)) {
+            if (!flushHasBegun && random.oneIn(10)) {
                 log.flushing().cancelled(running);
                 flush = null;
                 return;
             }
-            running.run();
-            flushHasRun = true;
+            runSlice(running);
         } else {
             finishFlush();
+        }
+    }
+
+    /** As {@link SlicedFlush}: other operations, and crashes, come between the slices. */
+    private void runSlice(LogFlush running) throws IOException {
+        BooleanSupplier isSliceOver = () -> random.oneIn(2 + 3 * running.rolls());
+        FlushStage<?> stage = running.currentStage();
+        if (!flushHasBegun) {
+            flushHasBegun = true;
+            flushHasRun = running.runFirstSlice(isSliceOver);
+        } else if (stage != null) {
+            stage.run(isSliceOver);
+        } else {
+            running.run();
+            flushHasRun = true;
         }
     }
 
@@ -213,8 +230,11 @@ final class LogUnderLoad {
     }
 
     private void retain(SegmentDeletion deletion) {
-        if (!deletion.isEmpty())
-            unmarked.add(new Pending(deletion, log.parts().segments().first().baseOffset()));
+        if (deletion.isEmpty())
+            return;
+        if (unmarked.size() > 1 && deletion.tryAbsorb(unmarked.getLast().deletion()))
+            unmarked.removeLast();
+        unmarked.add(new Pending(deletion, log.parts().segments().first().baseOffset()));
     }
 
     private void delete() throws IOException {
@@ -222,7 +242,9 @@ final class LogUnderLoad {
             unremoved.removeFirst().remove();
         } else if (!unmarked.isEmpty()) {
             Pending next = unmarked.getFirst();
-            next.deletion().mark();
+            boolean isMarked = false;
+            while (!isMarked)
+                isMarked = next.deletion().markSlice(() -> random.oneIn(6));
             unmarked.removeFirst();
             if (next.startAfter() <= log.logStartOffset())
                 model.startIsDurable(next.startAfter());

@@ -1,5 +1,7 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.producer.ProducerStates;
+import io.tidemark.sim.DiskOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Disk;
@@ -52,6 +54,29 @@ class RecoveredSnapshotFilesTest {
             assertThat(new ProducerSnapshots(disk, DATA.resolve("t-0")).latestOffset()).as("seed %s", seed)
                     .isLessThanOrEqualTo(end);
         }
+    }
+
+    @Test
+    void recoveryLeavesTheSyncsOfItsSnapshotsToTheNextFlush() throws Exception {
+        SimulatedDisk disk = new SimulatedDisk(1);
+        SeededRandomness random = new SeededRandomness(1);
+        PartitionLog log = open(disk, random).create(PARTITION, new Uuid(1, 1));
+        for (int i = 0; i < 10; i++)
+            log.append(Batches.idempotent(7, (short) 0, i, 1, new byte[100]), 0, AppendOrigin.CLIENT);
+        log.write();
+        ProducerSnapshots snapshots = new ProducerSnapshots(disk, log.directory());
+        long offset = log.parts().segments().active().baseOffset();
+        disk.processCrash();
+        disk.restart();
+        disk.faults().failNext(DiskOperation.FORCE, snapshots.file(offset).temporary());
+
+        Objects.requireNonNull(open(disk, random).log(PARTITION)).flush();
+        disk.powerFailure(random);
+        disk.restart();
+
+        ProducerStates states = new ProducerStates();
+        snapshots.read(offset, states);
+        assertThat(states.producerIdCount()).isOne();
     }
 
     private static LogStore open(SimulatedDisk disk, SeededRandomness random) throws Exception {

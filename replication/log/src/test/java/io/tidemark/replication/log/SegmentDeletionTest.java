@@ -1,5 +1,7 @@
 package io.tidemark.replication.log;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Disk;
@@ -38,6 +40,12 @@ class SegmentDeletionTest {
                         throw e.getCause();
                     }
                 });
+    }
+
+    @Test
+    void crashesDuringADeletionLeaveNoGap() {
+        LongStream.range(0, 500).forEach(seed -> assertThatCode(() -> new DeletionCrashWorld().accept(seed))
+                .as("seed %d", seed).doesNotThrowAnyException());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.tidemark.replication.mutation;
 
+import io.tidemark.replication.log.DeletionCrashWorld;
 import io.tidemark.replication.log.LogSeedRunners;
 import io.tidemark.sim.mutation.Mutation;
 import java.util.List;
@@ -12,16 +13,24 @@ final class LogMutations {
 
     private static final List<Mutation> OF_RECOVERY = List.of(
             new Mutation("a flush omits a segment that was closed at the recovery point",
-                    LogSeedRunners.Crashes.class, 123, LOG + "LogFlushing",
+                    LogSeedRunners.Crashes.class, 228, LOG + "LogFlushing",
                     "segments.get(i + 1).baseOffset() < offsets.recoveryPoint())",
                     "segments.get(i + 1).baseOffset() <= offsets.recoveryPoint())"),
             new Mutation("recovery begins after the segment that ends at the recovery point",
-                    LogSeedRunners.Crashes.class, 216, LOG + "LogRecovery",
+                    LogSeedRunners.Crashes.class, 282, LOG + "LogRecovery",
                     "checkpointedOffsets.recoveryPoint() - 1", "checkpointedOffsets.recoveryPoint()"),
             new Mutation("recovery takes a follower's first gap for damage",
                     LogSeedRunners.CompactedFollower.class, 3,
                     LOG + "LogAppender", "if (batch.baseOffset() > nextOffset)", "if (false)"),
-            new Mutation("a truncation is not synced", LogSeedRunners.Crashes.class, 37,
+            new Mutation("a flush of many segments syncs none of them", LogSeedRunners.Crashes.class, 1,
+                    LOG + "LogFlush", "disk.syncFileSystem(path)", "true"),
+            new Mutation("a flush ends with its first slice", LogSeedRunners.Crashes.class, 2,
+                    LOG + "LogFlush", "return false;", "return true;"),
+            new Mutation("a flush does not sync its snapshots", LogSeedRunners.Crashes.class, 2,
+                    LOG + "LogFlush", "unsynced.add(fileOf(each).temporary())", "{}"),
+            new Mutation("a flush does not sync the snapshots of a recovery", LogSeedRunners.Crashes.class, 16,
+                    LOG + "LogFlushing", "if (i + 1 < segments.count()) //", "if (false) //"),
+            new Mutation("a truncation is not synced", LogSeedRunners.Crashes.class, 41,
                     LOG + "LogTruncation",
                     "        segment.openLog(true).file().force();\n", ""),
             new Mutation("the recovery point covers what was appended during the flush",
@@ -31,18 +40,22 @@ final class LogMutations {
 
     private static final List<Mutation> OF_RETENTION = List.of(
             new Mutation("retention looks at the oldest record of a segment", LogSeedRunners.Crashes.class,
-                    25,
+                    42,
                     LOG + "LogRetention", "segment.timestamps().newestMs()",
                     "segment.timestamps().oldestMs()"),
-            new Mutation("retention.bytes removes one segment too many", LogSeedRunners.Crashes.class, 18,
+            new Mutation("retention.bytes removes one segment too many", LogSeedRunners.Crashes.class, 19,
                     LOG + "LogRetention", "excess >= segments.get(n).size()", "excess > 0"),
             new Mutation("retention removes records that are not replicated", LogSeedRunners.Crashes.class,
-                    15,
+                    29,
                     LOG + "LogRetention", "Math.min(offsets.highWatermark(), durableUpTo())",
                     "durableUpTo()"),
-            new Mutation("a removed segment's file is renamed without a sync before the next one",
-                    LogSeedRunners.Crashes.class, 176, LOG + "SegmentDeletion",
-                    "            disk.syncDirectory(files.directory());\n", ""));
+            new Mutation("the renames of removed segments are not synced",
+                    LogSeedRunners.Crashes.class, 13, LOG + "SegmentDeletion",
+                    "disk.syncDirectory(files.directory());\n        for (long", "for (long"),
+            new Mutation("a clean start deletes removed segments in any order", LogSeedRunners.Crashes.class,
+                    1241, LOG + "ClosedLogState", "new SegmentDeletion(files, removed, firstKept).mark();", ""),
+            new Mutation("recovery leaves a gap among removed segments", DeletionCrashWorld.class, 13,
+                    LOG + "LogRecovery", "SegmentDeletion.recover(files, names, logs)", "false"));
 
     private static final List<Mutation> OF_COMPACTION = List.of(
             new Mutation("tombstones are removed with the first compaction", LogSeedRunners.Compaction.class,

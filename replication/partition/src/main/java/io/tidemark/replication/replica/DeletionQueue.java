@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
+import java.util.Deque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Renames the files of a replica's removed segments on an I/O thread, one deletion at a time: a crash between two that
- * run side by side would leave a gap in the log. The queue is no longer than the log has had segments. Owned by the
+ * run side by side would leave a gap in the log. Those that wait are merged into one. Owned by the
  * shard.
  */
 final class DeletionQueue implements LogJob {
@@ -20,15 +20,17 @@ final class DeletionQueue implements LogJob {
     private final JobContext context;
 
     /** The first one is on an I/O thread. */
-    private final Queue<QueuedDeletion> queued = new ArrayDeque<>(0);
+    private final Deque<QueuedDeletion> queued = new ArrayDeque<>(0);
     private final List<Runnable> whenIdle = new ArrayList<>(0);
 
     DeletionQueue(JobContext context) {
         this.context = context;
     }
 
-    /** @param then gets the failure, or null; it is not called if an earlier deletion fails */
+    /** @param then gets the failure, or null; it is not called if an earlier deletion fails, or a later one absorbs it */
     void add(SegmentDeletion deletion, Consumer<@Nullable IOException> then) {
+        if (queued.size() > 1 && deletion.tryAbsorb(queued.getLast().deletion()))
+            queued.removeLast();
         queued.add(new QueuedDeletion(deletion, then));
         if (queued.size() == 1)
             markFirst();

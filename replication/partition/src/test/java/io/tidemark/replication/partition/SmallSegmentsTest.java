@@ -1,5 +1,7 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.checkpoint.OffsetFileName;
+import io.tidemark.common.port.ForwardingDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Clock;
@@ -41,6 +43,21 @@ class SmallSegmentsTest implements Clock {
     private long elapsedMs;
     private long longestTaskMs;
     private boolean isQueueFull;
+    private boolean hasSyncfs;
+    private long operationMs = OPERATION_MS;
+    private int directorySyncs;
+    private final Disk disk = new ForwardingDisk(it.disk) {
+        @Override
+        public boolean syncFileSystem(Path path) throws IOException {
+            return hasSyncfs && super.syncFileSystem(path);
+        }
+
+        @Override
+        public void syncDirectory(Path directory) throws IOException {
+            directorySyncs++;
+            super.syncDirectory(directory);
+        }
+    };
 
     @Override
     public long wallMs() {
@@ -60,7 +77,7 @@ class SmallSegmentsTest implements Clock {
 
     private void runTask() {
         long before = it.disk.operationCount();
-        taskMs = () -> (it.disk.operationCount() - before) * OPERATION_MS;
+        taskMs = () -> (it.disk.operationCount() - before) * operationMs;
         io.remove().run();
         longestTaskMs = Math.max(longestTaskMs, taskMs.getAsLong());
         elapsedMs += taskMs.getAsLong();
@@ -90,7 +107,7 @@ class SmallSegmentsTest implements Clock {
     @BeforeEach
     void beginALongFlush() {
         it.log.transferTo(
-                new LogEnvironment(it.disk, this, new SeededRandomness(1), new FailingFaultHandler(), 16));
+                new LogEnvironment(disk, this, new SeededRandomness(1), new FailingFaultHandler(), 16));
         it.lead(1, OneReplica.SELF);
         produce(BACKLOG);
         runTask();
@@ -128,7 +145,7 @@ class SmallSegmentsTest implements Clock {
     @Test
     void failedSliceEndsTheFlushAfterTheOtherSlices() {
         runTask();
-        it.disk.faults().failNext(DiskOperation.FORCE, it.log.directory());
+        it.disk.faults().failAt(it.disk.operationCount() + 1);
         runTask();
         assertThat(it.log.isOffline()).isFalse();
         runAllTasks();
@@ -137,7 +154,59 @@ class SmallSegmentsTest implements Clock {
     }
 
     @Test
-    void slicedFlushSurvivesAPowerFailure() throws IOException {
+    void manySegmentsShareTheirSyncs() {
+        hasSyncfs = true;
+        directorySyncs = 0;
+        failSyncOfAClosedSegment();
+        runAllTasks();
+        assertThat(it.log.recoveryPoint()).isEqualTo(BACKLOG);
+        assertThat(directorySyncs).isOne();
+    }
+
+    @Test
+    void eachFileIsSyncedIfAcknowledgementsWaitForIt() {
+        hasSyncfs = true;
+        it.log.reconfigure(KEEPING.with(new LogConfig.Flushing(1, Long.MAX_VALUE)));
+        produce(BACKLOG);
+        failSyncOfAClosedSegment();
+        runAllTasks();
+        assertThat(it.log.isOffline()).isTrue();
+    }
+
+    private void failSyncOfAClosedSegment() {
+        it.disk.faults().failNext(DiskOperation.FORCE,
+                it.log.directory().resolve(OffsetFileName.of(it.log.logEndOffset() - 2, ".log")));
+    }
+
+    @Test
+    void waitingDeletionsShareTheirSyncs() throws IOException {
+        runAllTasks();
+        operationMs = 0;
+        directorySyncs = 0;
+        long segmentBytes = it.log.sizeInBytes() / BACKLOG;
+        for (int kept = BACKLOG - 1; kept > 0; kept--) {
+            it.log.reconfigure(KEEPING.with(new LogConfig.Retention(-1, kept * segmentBytes)));
+            it.run(it.partition::applyRetention);
+        }
+        runAllTasks();
+        assertThat(directorySyncs).as("two for the first deletion, and two for all others").isEqualTo(4);
+        assertThat(files(".log")).isOne();
+        it.passMs(KEEPING.fileDeleteDelayMs());
+        runAllTasks();
+        assertThat(files(".deleted")).isZero();
+    }
+
+    @Test
+    void restartDeletesUnfinishedSnapshots() throws IOException {
+        assertThat(files(".snapshot.tmp")).isPositive();
+        it.restart();
+        assertThat(files(".snapshot.tmp")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void slicedFlushSurvivesAPowerFailure(boolean isBulk) throws IOException {
+        hasSyncfs = isBulk;
         runAllTasks();
         List<Disk.Entry> flushed = it.disk.list(it.log.directory());
         it.disk.powerFailure(new SeededRandomness(1));
@@ -172,13 +241,13 @@ class SmallSegmentsTest implements Clock {
     @Test
     void logStaysNearItsRetentionWhileItsWriterContinues() {
         limitRetention();
-        for (int i = 0; i < 100; i++)
+        for (int i = 0; i < 400; i++)
             write();
         while (!io.isEmpty()) {
-            assertThat(it.log.segmentCount()).isLessThan(45);
+            assertThat(it.log.segmentCount()).as("two flushes, with a quota of 64 each").isLessThan(141);
             runTask();
         }
-        assertThat(it.log.logEndOffset()).isEqualTo(BACKLOG + 100);
+        assertThat(it.log.logEndOffset()).isEqualTo(BACKLOG + 400);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log.segment;
 
+import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
@@ -92,7 +93,7 @@ public final class SegmentFiles {
             if (base >= 0)
                 return !baseOffsets.contains(base);
         }
-        return name.endsWith(DELETED);
+        return name.endsWith(DELETED) || name.endsWith(ProducerSnapshots.SUFFIX + AtomicFile.TEMPORARY_SUFFIX);
     }
 
     public void failed(IOException cause) {

@@ -39,7 +39,7 @@ final class ControllerChannel {
     static final int DEPOSED_GRACE_MS = 250;
 
     /**
-     * How long the active controller may be silent before a failed call also closes its connection, in milliseconds:
+     * How long the active controller may be silent before a failed call also replaces its connection, in milliseconds:
      * the connection itself may be dead. Shorter than a broker's session timeout, so that a heartbeat on the next
      * connection arrives in time.
      */
@@ -176,17 +176,17 @@ final class ControllerChannel {
             }
             case Outcome.Unknown<Message> lost -> {
                 suspect(from, lost.reason());
-                disconnectIfSilent(from);
+                reconnectIfSilent(from);
                 yield lost;
             }
         };
     }
 
-    private void disconnectIfSilent(ControllerAndEpoch to) {
+    private void reconnectIfSilent(ControllerAndEpoch to) {
         long silentNanos = clock.monotonicNanos() - lastResponseNanos;
         if (to.equals(active) && silentNanos > TimeUnit.MILLISECONDS.toNanos(SILENCE_MS)) {
             lastResponseNanos = clock.monotonicNanos();
-            calls.disconnect(to.nodeId());
+            calls.replaceConnection(to.nodeId());
         }
     }
 

@@ -52,4 +52,9 @@ public final class AdaptiveTimeouts implements ControllerCalls {
     public void disconnect(int nodeId) {
         calls.disconnect(nodeId);
     }
+
+    @Override
+    public void replaceConnection(int nodeId) {
+        calls.replaceConnection(nodeId);
+    }
 }

@@ -21,4 +21,12 @@ public interface ControllerCalls {
 
     /** Closes the connection to a controller, if there is one; its calls fail. */
     void disconnect(int nodeId);
+
+    /**
+     * Replaces a connection that has fallen silent; its calls fail. Where connecting takes time, the old connection
+     * stays in use until the new one is ready, and is kept if it responds first.
+     */
+    default void replaceConnection(int nodeId) {
+        disconnect(nodeId);
+    }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.controller.rpc;
 
+import java.util.List;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
@@ -36,6 +37,8 @@ public final class RpcControllerCalls implements ControllerCalls {
     private final int connectTimeoutMs;
     private final Map<Integer, PeerConnection> connections = new HashMap<>();
 
+    /** The connections that are being established to replace silent ones. */
+    private final Map<Integer, PeerConnection> replacements = new HashMap<>();
     /**
      * Creates the client of one node.
      *
@@ -64,7 +67,11 @@ public final class RpcControllerCalls implements ControllerCalls {
             fail(callback, MAX_CALLS_IN_FLIGHT + " calls to controller " + nodeId + " wait already");
             return;
         }
-        connection.call(request, new OutcomeCallback(request, callback), timeoutMs);
+        connection.call(request, new OutcomeCallback(request, outcome -> {
+            if (outcome instanceof Outcome.Answered)
+                closeIfPresent(replacements.remove(nodeId));
+            callback.accept(outcome);
+        }), timeoutMs);
     }
 
     private void fail(Consumer<Outcome<Message>> callback, String reason) {
@@ -75,34 +82,59 @@ public final class RpcControllerCalls implements ControllerCalls {
         PeerConnection known = connections.get(nodeId);
         if (known != null && known.isUsable())
             return known;
-        InetSocketAddress address = addresses.address(nodeId);
-        if (address == null) {
+        PeerConnection next = replacements.containsKey(nodeId) ? replacements.remove(nodeId) : open(nodeId);
+        if (next == null)
             connections.remove(nodeId);
+        else
+            connections.put(nodeId, next);
+        return next;
+    }
+
+    private @Nullable PeerConnection open(int nodeId) {
+        InetSocketAddress address = addresses.address(nodeId);
+        if (address == null)
             return null;
-        }
         PeerConnection opened = PeerConnection.open(new Endpoint(address.getHostString(), address.getPort()),
                 transport, new ExpectedPeerHandshake(nodeId, transport.handshake()), connectTimeoutMs);
         opened.connected().addListener(result -> {
             if (!result.isSuccess())
                 addresses.onUnreachable(nodeId, address);
         });
-        connections.put(nodeId, opened);
         return opened;
     }
 
     @Override
     public void disconnect(int nodeId) {
         shard.requireOwner(this);
-        PeerConnection known = connections.remove(nodeId);
-        if (known != null)
-            known.close();
+        closeIfPresent(replacements.remove(nodeId));
+        closeIfPresent(connections.remove(nodeId));
+    }
+
+    @Override
+    public void replaceConnection(int nodeId) {
+        shard.requireOwner(this);
+        PeerConnection silent = connections.get(nodeId);
+        if (silent == null || silent.channel() == null || replacements.containsKey(nodeId))
+            return;
+        PeerConnection replacement = open(nodeId);
+        if (replacement == null)
+            return;
+        replacements.put(nodeId, replacement);
+        replacement.connected().addListener(result -> shard.dispatch(() -> {
+            if (replacements.remove(nodeId, replacement) && result.isSuccess())
+                closeIfPresent(connections.put(nodeId, replacement));
+        }, replacement::close));
+    }
+
+    private static void closeIfPresent(@Nullable PeerConnection connection) {
+        if (connection != null)
+            connection.close();
     }
 
     /** Closes all connections; their calls fail. */
     public void close() {
         shard.requireOwner(this);
-        connections.values().forEach(PeerConnection::close);
-        connections.clear();
+        List.copyOf(connections.keySet()).forEach(this::disconnect);
     }
 
     /** The node's handshake, which also checks that the peer is the expected controller; a negative id accepts any. */

@@ -264,6 +264,36 @@ class RpcControllerCallsTest {
     }
 
     @Test
+    void aSilentConnectionIsClosedWhenItsReplacementIsReady() throws Exception {
+        listen();
+        call(PullRequest.getDefaultInstance(), PATIENCE_MS);
+        Await.until("it has arrived", () -> !controller.waiting.isEmpty());
+        callerShard.execute(() -> calls.replaceConnection(CONTROLLER));
+        requireUnknown("gone");
+
+        call(forward("again"), PATIENCE_MS);
+        Await.until("the next has ended", () -> outcomes.size() == 2);
+        assertThat(outcomes.getLast()).isInstanceOf(Outcome.Answered.class);
+        Await.until("one connection is left", () -> controller.open.size() == 1);
+    }
+
+    @Test
+    void aSlowConnectionIsKeptIfItRespondsBeforeItsReplacement() throws Exception {
+        listen();
+        call(PullRequest.getDefaultInstance(), PATIENCE_MS);
+        Await.until("it has arrived", () -> !controller.waiting.isEmpty());
+        Set<CallerConnection> first = Set.copyOf(controller.open);
+        controller.helloDelayMs = 1_000;
+        callerShard.execute(() -> calls.replaceConnection(CONTROLLER));
+        Await.until("the connections have changed", () -> !controller.open.equals(first));
+
+        call(forward("meanwhile"), PATIENCE_MS);
+        Await.until("a call has ended", () -> !outcomes.isEmpty());
+        assertThat(outcomes).singleElement().isInstanceOf(Outcome.Answered.class);
+        Await.until("the replacement is closed", () -> controller.open.equals(first));
+    }
+
+    @Test
     void aCallerDoesNotSendMoreThanMayBeInFlight() throws Exception {
         listen();
         call(forward("first"), PATIENCE_MS);

@@ -55,19 +55,23 @@ public final class WriteGate {
             write.proceed();
             return;
         }
-        if (write.awaitsReplication() && !held.hasWriteOf(write.connection()) && tryOvertake(write))
+        if (!held.hasWriteOf(write.connection()) && tryOvertake(write))
             return;
         held.add(write, shared.nowMs());
         shared.markSaturated();
         releaseSoon();
     }
 
-    /** Lets a write pass the backlog of other connections if the reserve has room, and keeps the windows short for it. */
+    /**
+     * Lets a write pass the backlog of other connections if the reserve has room. With acks=all it still waits for the
+     * records in the window, so it also keeps the windows short.
+     */
     private boolean tryOvertake(IncomingWrite write) {
         long nowMs = shared.nowMs();
-        if (hasLastingBacklog())
+        if (write.awaitsReplication() && hasLastingBacklog())
             shared.span().markContended(nowMs);
-        if (!shared.span().isContended(nowMs) || !isWithinRates() || !window.tryTakeReserve(write.bytes()))
+        boolean mayOvertake = !write.awaitsReplication() || shared.span().isContended(nowMs);
+        if (!mayOvertake || !isWithinRates() || !window.tryTakeReserve(write.bytes()))
             return false;
         finish(write);
         return true;

@@ -88,7 +88,11 @@ class BackpressureTest {
     }
 
     private TestWrite writeOfShop(int bytes) {
-        TestWrite write = new TestWrite(it.partition, ALL, bytes);
+        return writeOfShop(ALL, bytes);
+    }
+
+    private TestWrite writeOfShop(int acks, int bytes) {
+        TestWrite write = new TestWrite(it.partition, acks, bytes);
         write.writer = "shop";
         return write.admit(it);
     }
@@ -118,6 +122,14 @@ class BackpressureTest {
         assertThat(light).noneMatch(each -> each.hasProceeded);
         it.passMs(400);
         assertThat(light).allMatch(each -> each.hasProceeded);
+    }
+
+    @Test
+    void lightWriterWithAcksOnePassesAFullWindowWithinTheReserve() {
+        floodForLong();
+        assertThat(writeOfShop(1, 100_000).hasProceeded).isTrue();
+        List<TestWrite> queued = List.of(writeOfShop(1, 100_000), writeOfShop(1, 100));
+        assertThat(queued).noneMatch(each -> each.hasProceeded);
     }
 
     @Test

@@ -52,6 +52,11 @@ public final class SharedWindow {
         return nowMs() < saturatedUntilMs;
     }
 
+    /** Returns whether writes have been held back for longer than a single burst causes. */
+    public boolean isSteadilySaturated() {
+        return isSaturated() && nowMs() - saturatedSinceMs >= 2 * limits.stallMs();
+    }
+
     void markSaturated() {
         if (!isSaturated())
             saturatedSinceMs = nowMs();

@@ -136,11 +136,13 @@ public final class IsrTracker {
     }
 
     /**
-     * Returns whether a follower is on its way back into the ISR. One that a reassignment adds is not: the partition
-     * lacks no replica without it.
+     * Returns whether a follower is on its way back into the ISR. One that a reassignment adds counts only while writers
+     * take all the capacity, so that it would never join. The partition lacks no replica without it.
      */
     public boolean isCatchingUp(int brokerId) {
-        if (isMember(brokerId) || context.cluster().isAdding(local.id(), brokerId))
+        if (isMember(brokerId))
+            return false;
+        if (context.cluster().isAdding(local.id(), brokerId) && !context.window().isSteadilySaturated())
             return false;
         ReplicaProgress follower = followers.find(brokerId);
         return follower != null && policy.isCatchingUp(follower, context.nowMs());

@@ -19,11 +19,15 @@ class CatchUpTest {
         for (int i = 0; i < seconds * BATCHES_PER_SECOND; i++) {
             new TestWrite(it.partition, 1, BATCH_BYTES).admit(it);
             it.followerFetches(2, it.log.logEndOffset(), 1);
-            it.followerFetches(3, copied++, 1);
-            it.run(() -> it.partition.sentToFollower(3, 0, BATCH_BYTES, BATCH_BYTES, BATCH_BYTES));
-            it.passMs(1_000 / BATCHES_PER_SECOND);
+            copyOneBatch();
         }
         return it.log.logEndOffset() - before;
+    }
+
+    private void copyOneBatch() {
+        it.followerFetches(3, copied++, 1);
+        it.run(() -> it.partition.sentToFollower(3, 0, BATCH_BYTES, BATCH_BYTES, BATCH_BYTES));
+        it.passMs(1_000 / BATCHES_PER_SECOND);
     }
 
     /** Lets broker 3 start far behind, and copy without gaining for one period. */
@@ -52,6 +56,20 @@ class CatchUpTest {
         it.lead(1, 1, 2);
         fallBehind();
         assertThat(writeAndCopy(4)).isEqualTo(40);
+    }
+
+    @Test
+    void writersThatAreHeldBackAnywayMakeRoomForAReassignment() {
+        it.adding.add(3);
+        it.lead(1, 1, 2);
+        for (int i = 0; i < 500; i++)
+            new TestWrite(it.partition, 1, BATCH_BYTES).admit(it);
+
+        for (int i = 0; i < 25 * BATCHES_PER_SECOND; i++) {
+            it.followerFetches(2, copied + 10, 1);
+            copyOneBatch();
+        }
+        assertThat(it.call(it.partition::backpressure).isPaced()).isTrue();
     }
 
     @Test

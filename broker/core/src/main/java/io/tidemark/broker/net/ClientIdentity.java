@@ -1,10 +1,11 @@
 package io.tidemark.broker.net;
 
-import org.jspecify.annotations.Nullable;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+
 /** Who uses a connection, and with which software. Changed on the connection's shard; can be read on any thread. */
 public final class ClientIdentity {
     private static final String BROKERS = "brokers";

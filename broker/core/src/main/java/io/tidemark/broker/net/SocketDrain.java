@@ -1,7 +1,5 @@
 package io.tidemark.broker.net;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.TimeUnit;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -14,7 +12,9 @@ import io.netty.util.UncheckedBooleanSupplier;
 import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leaves the requests of a writer that has disconnected in its socket while the connection is paused. Netty's epoll

@@ -1,8 +1,8 @@
 package io.tidemark.replication.log;
 
-import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;

@@ -1,6 +1,5 @@
 package io.tidemark.replication.log;
 
-import java.util.ArrayList;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.checkpoint.AtomicFile;
@@ -17,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,8 @@ public final class LogFlush {
         List<PendingSnapshot> snapshots = oneForEachOffset(changes.snapshots());
         List<Path> unsynced = new ArrayList<>(closedFiles);
         snapshots.forEach(each -> unsynced.add(fileOf(each).temporary()));
-        this.segments = closedFiles.stream().filter(each -> each.toString().endsWith(SegmentFiles.LOG)).count();
+        this.segments = closedFiles.stream().filter(each -> each.toString().endsWith(SegmentFiles.LOG))
+                .count();
         boolean isBulk = allowsBulkSync && segments >= MIN_SEGMENTS_FOR_BULK_SYNC;
         this.fileSyncs = new FlushStage<>(unsynced, this::forceIfThere);
         this.stages = List.of(new FlushStage<>(snapshots, each -> fileOf(each).writeTemporary(each.encode())),

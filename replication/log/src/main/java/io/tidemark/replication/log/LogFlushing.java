@@ -1,8 +1,8 @@
 package io.tidemark.replication.log;
 
-import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
+import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;

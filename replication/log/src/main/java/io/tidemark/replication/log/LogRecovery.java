@@ -1,8 +1,8 @@
 package io.tidemark.replication.log;
 
-import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;

@@ -1,11 +1,8 @@
 package io.tidemark.replication.log;
 
-import java.util.ArrayList;
-import io.tidemark.replication.checkpoint.OffsetFileName;
-import io.tidemark.replication.checkpoint.DeletionMarker;
-import java.util.stream.Stream;
-import java.util.NavigableSet;
 import io.tidemark.common.port.Disk;
+import io.tidemark.replication.checkpoint.DeletionMarker;
+import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.ProducerSnapshots;
@@ -13,10 +10,13 @@ import io.tidemark.replication.producer.TransactionIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Deletes the files of removed segments in two steps: {@link #mark} renames them, so that a restart does not load them;
@@ -134,8 +134,10 @@ public final class SegmentDeletion {
      * @param logs the base offsets of its segments; the deleted ones are removed
      * @return whether a file was deleted
      */
-    static boolean recover(SegmentFiles files, List<String> names, NavigableSet<Long> logs) throws IOException {
-        long marker = names.stream().mapToLong(DeletionMarker::offsetIn).filter(logs::contains).max().orElse(0);
+    static boolean recover(SegmentFiles files, List<String> names, NavigableSet<Long> logs)
+            throws IOException {
+        long marker = names.stream().mapToLong(DeletionMarker::offsetIn).filter(logs::contains).max()
+                .orElse(0);
         long lastRenamed = names.stream()
                 .mapToLong(name -> OffsetFileName.offsetIn(name, SegmentFiles.LOG + SegmentFiles.DELETED))
                 .filter(offset -> offset < marker).max().orElse(OffsetFileName.NONE);

@@ -2,18 +2,18 @@ package io.tidemark.replication.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.sim.SimulatedDisk;
-import io.tidemark.sim.SimulatedClock;
-import io.tidemark.sim.SeededRandomness;
-import io.tidemark.sim.SimulatedCrash;
-import io.tidemark.sim.CrashKind;
+import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.sim.CrashKind;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.SimulatedClock;
+import io.tidemark.sim.SimulatedCrash;
+import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
-import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 
 /** A log crashes while it deletes its first or its last segments, and again while it is recovered. It has no gap then. */
 public final class DeletionCrashWorld implements LongConsumer {
@@ -37,7 +37,8 @@ public final class DeletionCrashWorld implements LongConsumer {
         boolean isTruncation = random.oneIn(4);
         long recoveryPoint = random.nextInt(MIDDLE + 1);
         for (int crash = 0; crash < 3; crash++) {
-            disk.faults().crashInNext(1 + random.nextLong(20), random.oneIn(4) ? CrashKind.PROCESS : CrashKind.POWER);
+            disk.faults().crashInNext(1 + random.nextLong(20),
+                    random.oneIn(4) ? CrashKind.PROCESS : CrashKind.POWER);
             try {
                 if (crash > 0)
                     open(disk, recoveryPoint);
@@ -56,7 +57,8 @@ public final class DeletionCrashWorld implements LongConsumer {
         assertThat(recovered.logEndOffset()).isGreaterThanOrEqualTo(isTruncation ? MIDDLE : SEGMENTS);
         for (long offset = recovered.logStartOffset(); offset < recovered.logEndOffset(); offset++)
             assertThat(recovered.parts().segments().hasBaseOffset(offset)).as("segment %d", offset).isTrue();
-        assertThat(recovered.parts().producers().states().producerIdCount()).isEqualTo(recovered.logEndOffset());
+        assertThat(recovered.parts().producers().states().producerIdCount())
+                .isEqualTo(recovered.logEndOffset());
     }
 
     private static PartitionLog filledLog(SimulatedDisk disk) throws IOException {
@@ -76,7 +78,8 @@ public final class DeletionCrashWorld implements LongConsumer {
         SegmentFiles files = new SegmentFiles(DIRECTORY, owner, (_, cause) -> {
             throw new AssertionError(cause);
         });
-        return new LogRecovery(files, BATCH_IN_EACH_SEGMENT, new CheckpointedOffsets(0, recoveryPoint, 0, false))
+        return new LogRecovery(files, BATCH_IN_EACH_SEGMENT,
+                new CheckpointedOffsets(0, recoveryPoint, 0, false))
                 .withExactStart().open();
     }
 }

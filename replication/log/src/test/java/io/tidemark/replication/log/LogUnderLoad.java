@@ -1,6 +1,5 @@
 package io.tidemark.replication.log;
 
-import java.util.function.BooleanSupplier;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.ModelLog.Batch;
 import io.tidemark.replication.log.segment.SegmentList;
@@ -16,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 

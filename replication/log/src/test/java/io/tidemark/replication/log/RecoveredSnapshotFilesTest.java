@@ -1,7 +1,5 @@
 package io.tidemark.replication.log;
 
-import io.tidemark.replication.producer.ProducerStates;
-import io.tidemark.sim.DiskOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Disk;
@@ -11,7 +9,9 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.producer.ProducerSnapshots;
+import io.tidemark.replication.producer.ProducerStates;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;

@@ -1,8 +1,7 @@
 package io.tidemark.replication.log;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.log.LogConfig.Rolling;
@@ -18,6 +17,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SegmentDeletionTest {

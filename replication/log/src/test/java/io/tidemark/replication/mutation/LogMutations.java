@@ -28,7 +28,8 @@ final class LogMutations {
                     LOG + "LogFlush", "return false;", "return true;"),
             new Mutation("a flush does not sync its snapshots", LogSeedRunners.Crashes.class, 2,
                     LOG + "LogFlush", "unsynced.add(fileOf(each).temporary())", "{}"),
-            new Mutation("a flush does not sync the snapshots of a recovery", LogSeedRunners.Crashes.class, 16,
+            new Mutation("a flush does not sync the snapshots of a recovery", LogSeedRunners.Crashes.class,
+                    16,
                     LOG + "LogFlushing", "if (i + 1 < segments.count()) //", "if (false) //"),
             new Mutation("a truncation is not synced", LogSeedRunners.Crashes.class, 41,
                     LOG + "LogTruncation",
@@ -53,7 +54,8 @@ final class LogMutations {
                     LogSeedRunners.Crashes.class, 13, LOG + "SegmentDeletion",
                     "disk.syncDirectory(files.directory());\n        for (long", "for (long"),
             new Mutation("a clean start deletes removed segments in any order", LogSeedRunners.Crashes.class,
-                    1241, LOG + "ClosedLogState", "new SegmentDeletion(files, removed, firstKept).mark();", ""),
+                    1241, LOG + "ClosedLogState", "new SegmentDeletion(files, removed, firstKept).mark();",
+                    ""),
             new Mutation("recovery leaves a gap among removed segments", DeletionCrashWorld.class, 13,
                     LOG + "LogRecovery", "SegmentDeletion.recover(files, names, logs)", "false"));
 

@@ -353,7 +353,8 @@ public final class ShardFetchSession {
     }
 
     private void scheduleOffsetUpdate() {
-        if (pending != null && hasOffsetUpdate && offsetUpdateTimer == null && limits.offsetUpdateWaitMs < limits.maxWaitMs)
+        if (pending != null && hasOffsetUpdate && offsetUpdateTimer == null
+                && limits.offsetUpdateWaitMs < limits.maxWaitMs)
             offsetUpdateTimer = shard.schedule(limits.offsetUpdateWaitMs, this::completeNow);
     }
 

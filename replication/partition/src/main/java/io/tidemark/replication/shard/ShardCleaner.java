@@ -1,6 +1,5 @@
 package io.tidemark.replication.shard;
 
-import org.jspecify.annotations.Nullable;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.DirtyPart;
 import io.tidemark.replication.partition.Partition;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compacts the logs of one shard, one at a time and the dirtiest first, within the limits that all shards of the node

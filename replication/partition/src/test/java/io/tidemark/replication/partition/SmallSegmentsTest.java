@@ -1,11 +1,11 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.replication.checkpoint.OffsetFileName;
-import io.tidemark.common.port.ForwardingDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.ForwardingDisk;
+import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.DiskOperation;

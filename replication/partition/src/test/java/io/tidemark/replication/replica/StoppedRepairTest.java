@@ -72,9 +72,9 @@ class StoppedRepairTest implements RepairedReplica {
     @Override
     public void onIo(BlockingWork work, Consumer<@Nullable IOException> then) {
         io.add(() -> {
-work.run();
-replica.it.run(() -> then.accept(null));
-});
+            work.run();
+            replica.it.run(() -> then.accept(null));
+        });
     }
 
     @Override

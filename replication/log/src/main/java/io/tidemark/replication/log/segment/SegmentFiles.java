@@ -1,7 +1,7 @@
 package io.tidemark.replication.log.segment;
 
-import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.common.port.Disk;
+import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.producer.ProducerSnapshots;
@@ -93,7 +93,8 @@ public final class SegmentFiles {
             if (base >= 0)
                 return !baseOffsets.contains(base);
         }
-        return name.endsWith(DELETED) || name.endsWith(ProducerSnapshots.SUFFIX + AtomicFile.TEMPORARY_SUFFIX);
+        return name.endsWith(DELETED)
+                || name.endsWith(ProducerSnapshots.SUFFIX + AtomicFile.TEMPORARY_SUFFIX);
     }
 
     public void failed(IOException cause) {

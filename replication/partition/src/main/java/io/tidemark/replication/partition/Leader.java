@@ -8,7 +8,6 @@ import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogTrimming;
-import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.DeleteListener;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
@@ -438,17 +437,11 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.
         advanceHighWatermark();
         checkSilentFollowers();
+        // This replica may remain the leader after all, so a batch that its retry would duplicate keeps waiting.
         if ((!produces.isEmpty() || gate.isHolding()) && isr.checkStale())
-            sendWritersAway();
+            produces.failIf(PendingProduce::isSafeToRetry, Errors.NOT_LEADER_OR_FOLLOWER);
         gate.recheck();
         setTimer();
-    }
-
-    /** This replica may remain the leader after all, and would then store the retry of a batch without idempotence again. */
-    private void sendWritersAway() {
-        long beforeMs = context.nowMs() - ReplicationLimits.SHORT_OUTAGE_MS;
-        produces.failIf(each -> each.isSafeToRetry() || each.sinceMs() <= beforeMs,
-                Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     private void setTimer() {

@@ -23,7 +23,7 @@ public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long 
         long replacedAfterMs, long isrRetryMs, long ioRetryMs,
         int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs, int shards) {
     /**
-     * How long an isolated leader delays responses that could lose or duplicate records. Kafka's writers notice no failure of
+     * How long an isolated leader delays acknowledgements that could lose records. Kafka's writers notice no failure of
      * the network that is shorter than its session of 9 s; the rest is time to reconnect and to learn of a new leader.
      */
     public static final int SHORT_OUTAGE_MS = 12_000;

@@ -7,7 +7,6 @@ import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
 import io.tidemark.replication.record.AppendOrigin;
-import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import org.apache.kafka.common.protocol.Errors;
@@ -71,7 +70,7 @@ class StaleLeaderCheckTest {
     }
 
     @Test
-    void batchWithoutIdempotenceOutlastsAShortFailureOfTheNetwork() {
+    void batchWithoutIdempotenceOutlastsAFailureOfTheNetwork() {
         ProduceResults results = isolateWithoutIdempotence();
         it.followerFetches(2, 1, 1);
         it.followerFetches(3, 1, 1);
@@ -79,10 +78,10 @@ class StaleLeaderCheckTest {
     }
 
     @Test
-    void batchWithoutIdempotenceFailsAfterALongOne() {
+    void batchWithoutIdempotenceFailsOnlyAtItsTimeout() {
         ProduceResults results = isolateWithoutIdempotence();
         it.passMs(300);
-        assertThat(results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(results.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
     }
 
     private ProduceResults isolateWithoutIdempotence() {
@@ -90,7 +89,7 @@ class StaleLeaderCheckTest {
         it.isSessionExpired = true;
         ProduceResults results = produce();
         results.isDuplicatedByRetry = true;
-        it.passMs(ReplicationLimits.SHORT_OUTAGE_MS - 100);
+        it.passMs(29_900);
         assertThat(it.isLeaderStale).isTrue();
         assertThat(results.isWaiting()).isTrue();
         return results;

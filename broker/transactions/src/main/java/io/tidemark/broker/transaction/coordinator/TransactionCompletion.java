@@ -159,6 +159,8 @@ final class TransactionCompletion {
     /** Appends the decision to commit or abort, then sends the markers. */
     void prepare(String id, StoredTransaction prepared,
             CoordinatorStep<TransactionsState, TransactionRecord> step, Consumer<Errors> then) {
+        // The last transaction's entry is still there if the append of its completion has just timed out.
+        pending.remove(id);
         step.append(List.of(new TransactionRecord(id, prepared)), (error, next) -> {
             then.accept(error);
             sendMarkers(id, next);

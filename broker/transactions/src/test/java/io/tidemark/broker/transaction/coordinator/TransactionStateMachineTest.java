@@ -78,6 +78,20 @@ class TransactionStateMachineTest {
     }
 
     @Test
+    void transactionGetsItsMarkersAfterTheCompletionOfTheLastOneTimedOut() {
+        TransactionalProducer producer = fixture.begin(0);
+        fixture.end(producer, true);
+        fixture.log.log(Log.WAITS);
+        fixture.respond(Errors.NONE);
+        fixture.log.timeOut();
+        fixture.add(next(producer), 1);
+        fixture.log.commit();
+        fixture.end(next(producer), true);
+        fixture.log.commit();
+        assertThat(fixture.sentMarkers).flatExtracting(SentMarkers::partitions).containsExactly(partition(1));
+    }
+
+    @Test
     void theNextCoordinatorSendsTheMarkers() {
         TransactionalProducer producer = fixture.begin(0, 1);
         fixture.end(producer, false);

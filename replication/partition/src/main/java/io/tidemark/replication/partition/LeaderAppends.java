@@ -78,10 +78,23 @@ final class LeaderAppends {
                 countAppended(last - first + 1, bytes);
                 atEndOfTurn(request, first, last, timeMs);
             }
+            case Duplicate _ when hasTransactionEnded(request.records()) ->
+                refuse(request, Errors.UNKNOWN_PRODUCER_ID,
+                        "The sequence number belongs to a transaction that has ended.");
             case Duplicate(long first, long last, long timeMs) -> atEndOfTurn(request, first, last, timeMs);
-            case Refused(Errors refusal, String sentence) ->
-                request.refuse(new ProduceResult(refusal, sentence, -1, -1, -1, tiering.logStartOffset()));
+            case Refused(Errors refusal, String sentence) -> refuse(request, refusal, sentence);
         }
+    }
+
+    /**
+     * Returns whether a seeming duplicate repeats a batch of an earlier transaction. After an abort, librdkafka gives the
+     * sequence numbers of unanswered batches to new records, which an acknowledgement would lose. It recovers from
+     * UNKNOWN_PRODUCER_ID with a new epoch, but takes an error of the sequence as fatal.
+     */
+    private boolean hasTransactionEnded(ByteBuffer records) {
+        RecordBatch batch = new RecordBatch().wrap(records, records.position());
+        return batch.isTransactional()
+                && !local.log().isInTransaction(batch.producerId(), batch.producerEpoch());
     }
 
     /**
@@ -160,6 +173,10 @@ final class LeaderAppends {
             recordRefused(request.records());
         request.refuse(
                 error == Errors.KAFKA_STORAGE_ERROR ? tiering.withoutRoom() : ProduceResult.failed(error));
+    }
+
+    private void refuse(ProduceRequest request, Errors error, String why) {
+        request.refuse(new ProduceResult(error, why, -1, -1, -1, tiering.logStartOffset()));
     }
 
     /** Records a client's refused batch, so that later batches of its producer are refused until it is retried. */

@@ -65,11 +65,14 @@ class WriteTxnMarkersApiTest {
     }
 
     private void write(int sequence) throws Exception {
+        assertThat(tryWrite(sequence)).isEqualTo(Errors.NONE);
+    }
+
+    private Errors tryWrite(int sequence) throws Exception {
         ProduceResponseData response = broker.sendAndReceive(ApiKeys.PRODUCE, BY_ID_VERSION,
                 produce(-1, to("t", id, part(0, transactional(PRODUCER, 0, sequence))))
                         .setTransactionalId(TestTransactionCoordinator.ID));
-        assertThat(error(response.responses().iterator().next().partitionResponses().getFirst()))
-                .isEqualTo(Errors.NONE);
+        return error(response.responses().iterator().next().partitionResponses().getFirst());
     }
 
     private static WritableTxnMarker marker(long producerId, int epoch, int coordinatorEpoch, int version) {
@@ -112,6 +115,14 @@ class WriteTxnMarkersApiTest {
         assertThat(end(0, COORDINATOR_EPOCH, 0)).isEqualTo(Errors.NONE);
         write(1);
         assertThat(producer().currentTxnStartOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void sequenceOfAnEndedTransactionIsNotAcknowledgedAgain() throws Exception {
+        write(0);
+        assertThat(tryWrite(0)).as("a retry").isEqualTo(Errors.NONE);
+        end(marker(PRODUCER, 0, COORDINATOR_EPOCH, 0).setTransactionResult(false), "t", 0);
+        assertThat(tryWrite(0)).isEqualTo(Errors.UNKNOWN_PRODUCER_ID);
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Two clusters with faults on both sides and on their link. The campaign is {@code mirrors}. */
 @ExtendWith(QuietLogging.class)
 class MirrorSimulationTest {
-    private static final int SEEDS = 150;
+    private static final int SEEDS = 300;
 
     @Test
     void aCopyHasOneHistoryOfItsSourceAndKeepsItsOwnWritesAfterThePromotion() {

@@ -45,7 +45,7 @@ public final class ClusterMutations {
                     PARTITION + "LeaderAppends", "if (produce.request().acks() != ProduceRequest.ALL)",
                     "if (true)"),
             new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class,
-                    390, "io.tidemark.controller.decision.partition.IsrProposals",
+                    891, "io.tidemark.controller.decision.partition.IsrProposals",
                     "return proposal.partitionEpoch() < was.partitionEpoch()", "return false"),
             new Mutation("a fenced leader goes on to serve writes", SeedRunner.class, 41,
                     PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",

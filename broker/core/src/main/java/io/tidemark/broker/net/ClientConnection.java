@@ -161,7 +161,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
      * so that few of them can fail after their append. On the shard.
      */
     public void markAsNonIdempotent() {
-        responses.pauseBehindOverdueWrites();
+        responses.limitWritesInDoubt();
     }
 
     /** Whether a broker's console uses the connection. Then principal and address are those of its user. */

@@ -80,8 +80,8 @@ final class ResponseOrder {
     private final UnsentResponses unsent;
     private final ConnectionTimeouts timeouts;
     private final Deque<PendingRequest> pending = new ArrayDeque<>();
-    /** Null unless the connection {@linkplain #pauseBehindOverdueWrites pauses behind overdue writes}. */
-    private @Nullable WriteLatency writeLatency;
+    /** Null unless the connection {@linkplain #limitWritesInDoubt limits its writes}. */
+    private @Nullable WritePipeline writePipeline;
     private boolean isEnded;
 
     ResponseOrder(ClientConnection connection, ListenerContext context,
@@ -121,20 +121,21 @@ final class ResponseOrder {
     }
 
     boolean hasRoom() {
-        return pending.size() < NetLimits.MAX_UNANSWERED && heap.mayGrow() && !isWriteOverdue();
+        return pending.size() < NetLimits.MAX_UNANSWERED && heap.mayGrow() && !isWritePipelineFull();
     }
 
-    /** From now on, there is no room while the oldest request is a write that takes much longer than usual. */
-    void pauseBehindOverdueWrites() {
-        if (writeLatency == null)
-            writeLatency = new WriteLatency();
+    /** From now on, there is no room while the oldest request is a write, and the {@link WritePipeline} is full. */
+    void limitWritesInDoubt() {
+        if (writePipeline == null)
+            writePipeline = new WritePipeline();
     }
 
-    private boolean isWriteOverdue() {
-        return writeLatency != null && !pending.isEmpty()
+    private boolean isWritePipelineFull() {
+        return writePipeline != null && !pending.isEmpty()
                 && pending.getFirst().request instanceof UnansweredRequest.OfKafka oldest
                 && oldest.apiKey() == ApiKeys.PRODUCE
-                && writeLatency.isOverdue(context.clock().monotonicNanos() - oldest.sinceNanos());
+                && writePipeline.isFull(pending.size(),
+                        context.clock().monotonicNanos() - oldest.sinceNanos());
     }
 
     int size() {
@@ -170,9 +171,9 @@ final class ResponseOrder {
 
     private void write(UnansweredRequest request, @Nullable ApiMessage response) {
         long nowNanos = timeouts.markActive();
-        if (writeLatency != null && request instanceof UnansweredRequest.OfKafka answered
+        if (writePipeline != null && request instanceof UnansweredRequest.OfKafka answered
                 && answered.apiKey() == ApiKeys.PRODUCE)
-            writeLatency.add(nowNanos - answered.sinceNanos());
+            writePipeline.add(nowNanos - answered.sinceNanos());
         request.addTo(context.counters().requestsOf(connection.shard().host()), nowNanos, response);
         if (request instanceof UnansweredRequest.OfKafka kafka && !kafka.isOfFollower())
             connection.activity().onServed(response, kafka.unacknowledgedTopics(), nowNanos);

@@ -45,7 +45,7 @@ class HeldBackProduceTest {
         broker.setOnTopic("t", "min.insync.replicas", "2");
         loader = broker.connect();
         for (int i = 0; i < WINDOW; i++)
-            send(loader, -1, 1_000_000);
+            load(i);
         Waits.until("the frames are freed before their responses",
                 () -> broker.endOf("t", 0) == WINDOW && broker.requestBytes() == 0);
     }
@@ -56,9 +56,18 @@ class HeldBackProduceTest {
         broker.close();
     }
 
+    /** The loader is idempotent, so its new connection may have several writes in progress. */
+    private void load(int sequence) throws IOException {
+        send(loader, -1, MemoryRecords.withIdempotentRecords(Compression.NONE, 1, (short) 0, sequence,
+                new SimpleRecord(T0, new byte[1_000_000])));
+    }
+
     private void send(RawClient client, int acks, int bytes) throws IOException {
-        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE,
-                new SimpleRecord(T0, new byte[bytes]));
+        send(client, acks,
+                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(T0, new byte[bytes])));
+    }
+
+    private void send(RawClient client, int acks, MemoryRecords records) throws IOException {
         client.send(
                 broker.frame(ApiKeys.PRODUCE, BY_NAME_VERSION, produce(acks, to("t", id, part(0, records)))));
     }
@@ -74,7 +83,7 @@ class HeldBackProduceTest {
     @Test
     void followerIsServedWhileHeldWritesFillTheMemory() throws Exception {
         try (RawClient other = broker.connect()) {
-            send(loader, -1, 1_000_000);
+            load(WINDOW);
             send(other, -1, 120_000);
             Waits.until("the memory is full", () -> broker.requestBytes() > 1_100_000);
             assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);

@@ -294,7 +294,8 @@ class ProduceApiTest {
         Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
         broker.setOnTopic("two", "min.insync.replicas", "2");
         try (TestBroker next = new TestBroker(Files.createDirectory(root.resolve("next")));
-                RawClient client = broker.connect()) {
+                RawClient first = broker.connect();
+                RawClient second = broker.connect()) {
             next.topicElsewhere("t");
             assertThat(next.topic("two", 1)).isEqualTo(two);
             write(next, BY_ID_VERSION, "two", two, 0, records(T0));
@@ -307,13 +308,32 @@ class ProduceApiTest {
                     throw new UncheckedIOException(e);
                 }
             };
-            for (int i = 0; i < 2; i++)
-                client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
-                        produce(-1, to("two", two, part(0, records(T0))))));
+            byte[] write = broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                    produce(-1, to("two", two, part(0, records(T0)))));
+            first.send(write);
+            Waits.until("the first is appended", () -> broker.endOf("two", 0) == 1);
+            second.send(write);
             Waits.until("both are appended", () -> broker.endOf("two", 0) == 2);
             broker.reassign(two, replicas);
-            return List.of(error(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION))),
-                    error(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION))));
+            return List.of(error(only(broker.receive(first, ApiKeys.PRODUCE, BY_ID_VERSION))),
+                    error(only(broker.receive(second, ApiKeys.PRODUCE, BY_ID_VERSION))));
+        }
+    }
+
+    @Test
+    void newConnectionWithoutIdempotenceHasOneWriteInDoubt() throws Exception {
+        Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
+        broker.setOnTopic("two", "min.insync.replicas", "2");
+        try (RawClient client = broker.connect()) {
+            for (int i = 0; i < 5; i++)
+                client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                        produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(60_000)));
+            Waits.until("the first is appended", () -> broker.endOf("two", 0) > 0);
+            passMs(100);
+            assertThat(broker.endOf("two", 0)).isEqualTo(1);
+
+            broker.reassign(two, List.of(TestBroker.SELF));
+            Waits.until("the others follow", () -> broker.endOf("two", 0) == 5);
         }
     }
 

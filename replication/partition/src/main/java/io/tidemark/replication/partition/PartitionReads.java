@@ -46,6 +46,10 @@ final class PartitionReads {
         });
         if (error != Errors.NONE)
             return FetchedPartition.failed(error);
+        // OFFSET_OUT_OF_RANGE would make the consumer reset a position that the leader can serve.
+        if (now instanceof Follower follower && fetch.reader() instanceof FetchReader.Consumer
+                && fetch.fetchOffset() > local.log().logEndOffset() && follower.isBehind())
+            return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         if (!(now instanceof Leader leader))
             return serveAsFollower(local, fetch, atLeastOneBatch);
         EpochEndOffset end = leader.endOfUncopiedEpoch(fetch.lastFetchedEpoch());

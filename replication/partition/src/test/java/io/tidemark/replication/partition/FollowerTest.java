@@ -212,6 +212,14 @@ class FollowerTest {
     }
 
     @Test
+    void followerThatIsBehindDoesNotMakeAConsumerResetItsPosition() {
+        it.assign(2, 1, 2, 3);
+        assertThat(it.consumerFetches(793, false).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        fetched(0, 1, 800, 0);
+        assertThat(it.consumerFetches(793, false).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
     void responseForAnotherPositionIsIgnored() {
         it.follow(2, 1);
         FetchPosition position = next();

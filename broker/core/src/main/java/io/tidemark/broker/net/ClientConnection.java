@@ -157,11 +157,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     /**
-     * Notes that the client's retries would be stored again. From now on, no request is read while a write is overdue,
-     * so that few of them can fail after their append. On the shard.
+     * Notes that the client's retries would be stored again. From now on, a {@link WritePipeline} limits the writes
+     * that can fail after their append. On the shard.
      */
     public void markAsNonIdempotent() {
         responses.limitWritesInDoubt();
+    }
+
+    /** Returns how long the current request has waited because the earlier ones were too large. On the shard. */
+    public long heldMs() {
+        return responses.heldMs();
     }
 
     /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
@@ -249,6 +254,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     private @Nullable ByteBuf nextFrame() {
+        responses.announceNext(receiver);
         return canTakeMore() && memory.reserveNext() ? receiver.nextFrame() : null;
     }
 

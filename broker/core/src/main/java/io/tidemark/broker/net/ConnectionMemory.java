@@ -30,6 +30,10 @@ final class ConnectionMemory {
             length = bytes.readableBytes();
         }
 
+        int length() {
+            return length;
+        }
+
         /** Returns whether other connections may wait for its memory. Safe on any thread. */
         boolean isReserved() {
             return reservation != null;

@@ -2,6 +2,7 @@ package io.tidemark.broker.net;
 
 import io.tidemark.broker.net.ConnectionMemory.ReceivedFrame;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.OutgoingFrame;
@@ -39,6 +40,10 @@ final class ResponseOrder {
         PendingRequest(UnansweredRequest request, @Nullable ReceivedFrame frame) {
             this.frame = frame;
             this.request = request;
+        }
+
+        int frameBytes() {
+            return frame == null ? 0 : frame.length();
         }
 
         boolean takeHeap(long bytes, boolean isOfFollower) {
@@ -80,6 +85,8 @@ final class ResponseOrder {
     private final UnsentResponses unsent;
     private final ConnectionTimeouts timeouts;
     private final Deque<PendingRequest> pending = new ArrayDeque<>();
+    /** The size that the pending requests had on the wire. */
+    private long pendingBytes;
     /** Null unless the connection {@linkplain #limitWritesInDoubt limits its writes}. */
     private @Nullable WritePipeline writePipeline;
     private boolean isEnded;
@@ -111,6 +118,9 @@ final class ResponseOrder {
         if (!added.takeHeap(REQUEST_OVERHEAD_BYTES + heapBytes, request.isOfFollower()))
             return null;
         pending.add(added);
+        pendingBytes += added.frameBytes();
+        if (writePipeline != null)
+            writePipeline.received(context.clock().monotonicNanos());
         return added;
     }
 
@@ -130,11 +140,26 @@ final class ResponseOrder {
             writePipeline = new WritePipeline();
     }
 
+    /**
+     * Lets {@link #hasRoom} consider the size of the frame that is arriving.
+     *
+     * @throws io.tidemark.common.wire.MalformedFrame if its length is invalid
+     */
+    void announceNext(FrameReceiver receiver) {
+        if (writePipeline != null)
+            writePipeline.announce(receiver.nextLength(), pendingBytes, context.clock().monotonicNanos());
+    }
+
+    /** As {@link WritePipeline#heldMs}. */
+    long heldMs() {
+        return writePipeline == null ? 0 : writePipeline.heldMs();
+    }
+
     private boolean isWritePipelineFull() {
         return writePipeline != null && !pending.isEmpty()
                 && pending.getFirst().request instanceof UnansweredRequest.OfKafka oldest
                 && oldest.apiKey() == ApiKeys.PRODUCE
-                && writePipeline.isFull(pending.size(),
+                && writePipeline.isFull(pending.size(), pendingBytes,
                         context.clock().monotonicNanos() - oldest.sinceNanos());
     }
 
@@ -163,6 +188,7 @@ final class ResponseOrder {
         }
         while (!pending.isEmpty() && pending.getFirst().isComplete) {
             PendingRequest first = pending.removeFirst();
+            pendingBytes -= first.frameBytes();
             heap.release(first.heapBytes);
             write(first.request, first.response);
         }

@@ -21,10 +21,39 @@ class WritePipelineTest {
     void depthGrowsFromOneToTheConnectionsLimit() {
         for (int answered = 0; answered < 2 * NetLimits.MAX_UNANSWERED; answered++) {
             int depth = Math.min(1 + answered, NetLimits.MAX_UNANSWERED);
-            assertThat(pipeline.isFull(depth - 1, 0)).isFalse();
-            assertThat(pipeline.isFull(depth, 0)).isTrue();
+            assertThat(pipeline.isFull(depth - 1, 0, 0)).isFalse();
+            assertThat(pipeline.isFull(depth, 0, 0)).isTrue();
             pipeline.add(SECOND_NANOS);
         }
+    }
+
+    @Test
+    void nextRequestWaitsIfItWouldExceedTheBytes() {
+        pipeline.add(SECOND_NANOS);
+        pipeline.announce(1_000, 0, 0);
+        assertThat(pipeline.isFull(1, WritePipeline.MAX_BYTES - 1_000, 0)).isFalse();
+        assertThat(pipeline.isFull(1, WritePipeline.MAX_BYTES - 999, 0)).isTrue();
+    }
+
+    @Test
+    void oversizedRequestFitsAloneAndLetsTheNextOneAnnounceItself() {
+        pipeline.add(SECOND_NANOS);
+        pipeline.announce(2 * WritePipeline.MAX_BYTES, 0, 0);
+        assertThat(pipeline.isFull(0, 0, 0)).isFalse();
+        pipeline.received(SECOND_NANOS);
+        assertThat(pipeline.heldMs()).isZero();
+        assertThat(pipeline.isFull(1, 2 * WritePipeline.MAX_BYTES, 0)).isFalse();
+    }
+
+    @Test
+    void waitCountsFromTheFirstAnnouncementAndForOneRequest() {
+        pipeline.announce(1, WritePipeline.MAX_BYTES, SECOND_NANOS);
+        pipeline.announce(1, WritePipeline.MAX_BYTES, 2 * SECOND_NANOS);
+        pipeline.received(3 * SECOND_NANOS);
+        assertThat(pipeline.heldMs()).isEqualTo(2_000);
+        pipeline.announce(1, 1, 3 * SECOND_NANOS);
+        pipeline.received(4 * SECOND_NANOS);
+        assertThat(pipeline.heldMs()).isZero();
     }
 
     @Test

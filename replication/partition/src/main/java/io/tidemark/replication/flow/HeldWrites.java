@@ -39,7 +39,7 @@ final class HeldWrites {
     private long arrivals;
     private long heldMs;
     private long countedMs;
-    private long activeUntilMs = Long.MIN_VALUE;
+    private long lastHeldMs = Long.MIN_VALUE;
 
     /** The candidate of a majority vote by bytes, and its lead. The lead is limited, so that the past fades. */
     private String heaviestWriter = "";
@@ -76,13 +76,19 @@ final class HeldWrites {
 
     void add(IncomingWrite write, long nowMs) {
         countTime(nowMs);
-        if (nowMs >= activeUntilMs)
-            leadBytes = 0;
-        vote(write.writer(), write.bytes());
+        vote(write, nowMs);
         long tag = lastTags.getOrDefault(write.connection(), releasedTag)
                 + Math.clamp(write.bytes(), 1, MAX_COST_BYTES);
         lastTags.put(write.connection(), tag);
         writes.add(new QueuedWrite(write, tag, arrivals++));
+    }
+
+    /** Counts the time that a write has waited in its connection, as far as no other write was held back then. */
+    void countEarlierWait(IncomingWrite write, long nowMs) {
+        countTime(nowMs);
+        vote(write, nowMs);
+        heldMs += nowMs - Math.max(nowMs - write.heldMs(), lastHeldMs);
+        lastHeldMs = nowMs;
     }
 
     IncomingWrite removeFirst(long nowMs) {
@@ -103,8 +109,15 @@ final class HeldWrites {
         return removed;
     }
 
-    private void vote(String writer, int bytes) {
-        leadBytes += writer.equals(heaviestWriter) ? bytes : -bytes;
+    private boolean isActive(long nowMs) {
+        return nowMs < lastHeldMs + ACTIVE_MS;
+    }
+
+    private void vote(IncomingWrite write, long nowMs) {
+        if (!isActive(nowMs))
+            leadBytes = 0;
+        String writer = write.writer();
+        leadBytes += writer.equals(heaviestWriter) ? write.bytes() : -write.bytes();
         if (leadBytes < 0)
             heaviestWriter = writer;
         leadBytes = Math.min(Math.abs(leadBytes), ReplicationWindow.MAX_BYTES);
@@ -113,14 +126,14 @@ final class HeldWrites {
     private void countTime(long nowMs) {
         if (!writes.isEmpty()) {
             heldMs += nowMs - countedMs;
-            activeUntilMs = nowMs + ACTIVE_MS;
+            lastHeldMs = nowMs;
         }
         countedMs = nowMs;
     }
 
     BackpressureView view(long unreplicatedBytes, boolean isPaced, long nowMs) {
         countTime(nowMs);
-        boolean isActive = nowMs < activeUntilMs;
+        boolean isActive = isActive(nowMs);
         return new BackpressureView(unreplicatedBytes, writes.size(), heldMs, isActive,
                 isActive ? heaviestWriter : "", isPaced);
     }

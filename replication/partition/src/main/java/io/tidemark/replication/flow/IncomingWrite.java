@@ -10,6 +10,11 @@ public interface IncomingWrite {
     /** Returns whether its client expects a response, but has disconnected. That client will send the batch again. */
     boolean isAbandoned();
 
+    /** Returns how long its connection has already held it back, until the writes before it were replicated. */
+    default long heldMs() {
+        return 0;
+    }
+
     /** Identifies its connection. Only the writes of one connection keep their order. */
     Object connection();
 

@@ -49,6 +49,10 @@ public final class WriteGate {
 
     /** Lets a write proceed, now or later. */
     public void admit(IncomingWrite write) {
+        if (write.heldMs() > 0) {
+            held.countEarlierWait(write, shared.nowMs());
+            shared.markSaturated();
+        }
         if (held.isEmpty() && window.unreplicatedBytes() == 0)
             busySinceMs = shared.nowMs();
         if (held.isEmpty() && isWithinRates() && mayPass(write)) {

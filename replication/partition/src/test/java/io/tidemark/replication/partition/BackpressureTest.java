@@ -65,6 +65,19 @@ class BackpressureTest {
     }
 
     @Test
+    void waitInTheConnectionIsReportedAndOverlappingOnesCountOnce() {
+        for (long passedMs : List.of(1_000, 100)) {
+            it.passMs(passedMs);
+            TestWrite write = new TestWrite(it.partition, ALL, MB);
+            write.heldMs = 300;
+            assertThat(write.admit(it).hasProceeded).isTrue();
+        }
+        assertThat(view().isActive()).isTrue();
+        assertThat(view().heaviestWriter()).isEqualTo("loader");
+        assertThat(view().heldMs()).isEqualTo(400);
+    }
+
+    @Test
     void partitionsShareOneWindowAndTakeTurns() {
         flood(20);
         List<TestWrite> others = IntStream.rangeClosed(1, 3)

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 final class TestWrite implements IncomingWrite {
     final ProduceResults results = new ProduceResults();
     String writer = "loader";
+    long heldMs;
     boolean isAbandoned;
     boolean isDropped;
     boolean hasProceeded;
@@ -42,6 +43,11 @@ final class TestWrite implements IncomingWrite {
     @Override
     public boolean isAbandoned() {
         return isAbandoned;
+    }
+
+    @Override
+    public long heldMs() {
+        return heldMs;
     }
 
     @Override

@@ -35,6 +35,11 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
     }
 
     @Override
+    public long heldMs() {
+        return append.heldMs();
+    }
+
+    @Override
     public Object connection() {
         return request.connection();
     }

@@ -111,6 +111,11 @@ final class PartitionAppend implements ProduceListener {
         return batch != null;
     }
 
+    /** As {@link ProduceRequestState#heldMs}. */
+    long heldMs() {
+        return request.heldMs();
+    }
+
     int index() {
         return index;
     }

@@ -58,6 +58,7 @@ final class ProduceRequestState {
     private final MetadataCache images;
     private final Responder<ProduceResponseData> responder;
     private final boolean lacksTransactionalId;
+    private final long heldMs;
     private final List<TopicAppends> topics = new ArrayList<>();
     private final List<PartitionAppend> open = new ArrayList<>();
     private final Countdown left;
@@ -72,6 +73,7 @@ final class ProduceRequestState {
         this.images = images;
         this.responder = responder;
         lacksTransactionalId = lacksTransactionalId(request.body());
+        heldMs = request.connection().heldMs();
         ClusterImage image = images.get();
         for (TopicProduceData topic : request.body().topicData()) {
             List<PartitionAppend> writes = new ArrayList<>(topic.partitionData().size());
@@ -87,6 +89,11 @@ final class ProduceRequestState {
     /** Returns the appends that were not refused yet; if there are none, the caller must call {@link #respond}. */
     List<PartitionAppend> openAppends() {
         return open;
+    }
+
+    /** Returns how long its connection has held the request back. */
+    long heldMs() {
+        return heldMs;
     }
 
     private @Nullable TopicImage findTopic(ClusterImage image, TopicProduceData topic) {

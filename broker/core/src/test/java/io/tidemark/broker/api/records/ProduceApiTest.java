@@ -338,6 +338,33 @@ class ProduceApiTest {
     }
 
     @Test
+    void heavyWriterWithoutIdempotenceHasOneFullBatchInDoubt() throws Exception {
+        Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
+        broker.setOnTopic("two", "min.insync.replicas", "2");
+        try (RawClient client = broker.connect()) {
+            // After a slow response, the connection may have two writes, and they are not overdue soon.
+            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                    produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(300)));
+            client.receive();
+            for (int bytes : List.of(1_000_000, 50_000)) {
+                MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE,
+                        new SimpleRecord(T0, new byte[bytes]));
+                client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                        produce(-1, to("two", two, part(0, batch))).setTimeoutMs(60_000)));
+            }
+            Waits.until("the first is appended", () -> broker.endOf("two", 0) > 1);
+            passMs(100);
+            assertThat(broker.endOf("two", 0)).isEqualTo(2);
+            Waits.until("the second takes no memory", () -> broker.requestBytes() == 0);
+
+            broker.reassign(two, List.of(TestBroker.SELF));
+            for (int i = 1; i <= 2; i++)
+                assertThat(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION)).baseOffset())
+                        .isEqualTo(i);
+        }
+    }
+
+    @Test
     void writerWithoutIdempotenceIsNotReadWhileAWriteIsOverdue() throws Exception {
         Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
         broker.setOnTopic("two", "min.insync.replicas", "2");

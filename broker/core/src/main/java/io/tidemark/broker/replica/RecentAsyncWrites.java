@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The topics for which this broker has recently accepted writes with acks 0 or 1. Beyond
+ * The topics for which this broker has recently accepted writes with acks 0 or 1, or of old clients. Beyond
  * {@link AsyncTopicsField#MAX_TOPICS} every topic counts. Thread-safe; times are those of the monotonic clock.
  */
 final class RecentAsyncWrites {

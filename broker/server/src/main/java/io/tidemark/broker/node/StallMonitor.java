@@ -151,7 +151,7 @@ final class StallMonitor implements StallSource {
     /** A client that waits for a response would look for the new leaders only after its timeout. */
     private void sendClientsAway(boolean keepsAsyncWriters) {
         LOG.warn("Closing all connections until the shards continue, since other brokers have taken over{}",
-                keepsAsyncWriters ? "; writers with acks 0 or 1 stay connected" : "");
+                keepsAsyncWriters ? "; writers with acks 0 or 1 or an old client stay connected" : "");
         areClientsAway = true;
         areAsyncWritersAway = !keepsAsyncWriters;
         listeners.forEach(each -> each.suspend(shards::isStuck, keepsAsyncWriters));

@@ -65,7 +65,7 @@ record DeltaSentences(ClusterDelta delta, Consumer<String> ofCluster, BiConsumer
         if (was.isFenced() != is.isFenced())
             return is.isFenced() ? "was fenced" : "was unfenced";
         if (!is.isInControlledShutdown() && !was.asyncTopics().equals(is.asyncTopics()))
-            return "reported which topics have writers with acks 0 or 1";
+            return "reported which topics have writers with acks 0 or 1 or an old client";
         return is.isInControlledShutdown() ? "is shutting down" : "changed its registration";
     }
 

@@ -102,7 +102,7 @@ final class BrokerPatience {
         return Math.min(busyMs + flappingMs, Math.max(0, MAX_SESSION_MS - sessionMs));
     }
 
-    /** Returns for how long a silent broker keeps the leadership of topics that have writers with acks 0 or 1. */
+    /** Returns for how long a silent broker keeps the leadership of its async topics. */
     long asyncSessionMs() {
         return isSessionConfigured ? sessionMs : AsyncTopicsField.SESSION_MS;
     }

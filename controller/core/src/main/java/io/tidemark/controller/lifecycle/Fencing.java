@@ -140,7 +140,7 @@ final class Fencing {
     private void onRelieved(BrokerHeartbeatState state, int kept) {
         if (kept > 0)
             LOG.info(
-                    "Broker {} is silent; it keeps {} partitions that have writers with acks 0 or 1 for up to {} ms",
+                    "Broker {} is silent; it keeps {} partitions that have writers with acks 0 or 1 or an old client for up to {} ms",
                     state.brokerId(), kept, patience.asyncSessionMs());
         else if (state.isSuspected() && state.equals(tracker.find(state.brokerId(), state.brokerEpoch())))
             fenceSilent(state);

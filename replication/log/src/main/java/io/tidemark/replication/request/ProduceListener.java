@@ -17,6 +17,11 @@ public interface ProduceListener {
         return false;
     }
 
+    /** Whether the client may lose records when the leader is replaced, although it waits for replication. */
+    default boolean isLostOnFailover() {
+        return false;
+    }
+
     /** Called when the partition no longer uses the batch's buffer, before {@link #answered}. */
     default void recordsDone() {}
 

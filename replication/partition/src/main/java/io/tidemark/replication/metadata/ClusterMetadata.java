@@ -73,7 +73,8 @@ public interface ClusterMetadata {
     default void reportStaleLeader(TopicIdPartition partition, boolean isDoubted) {}
 
     /**
-     * Reports that a leader has a writer with acks 0 or 1, so that the controllers are slower to replace it.
+     * Reports that a leader has a writer with acks 0 or 1, or an old client, so that the controllers are slower to
+     * replace it.
      *
      * @param nowMs in milliseconds of the monotonic clock
      */

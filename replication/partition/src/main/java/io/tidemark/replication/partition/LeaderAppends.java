@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * each request is answered or joins the {@link PendingProduces}. Owned by the shard; ends with the leader epoch.
  */
 final class LeaderAppends {
-    /** The time between two reports that the partition has writers with acks 0 or 1. */
+    /** The time between two reports that the partition belongs to an async topic. */
     static final int ASYNC_REPORT_INTERVAL_MS = 60_000;
 
     private final ReplicaContext context;
@@ -217,8 +217,11 @@ final class LeaderAppends {
 
     private void written(PendingProduce produce) {
         produce.request().listener().recordsDone();
-        if (produce.request().acks() != ProduceRequest.ALL)
-            acknowledgeUnreplicated(produce);
+        boolean isUnreplicated = produce.request().acks() != ProduceRequest.ALL;
+        if (isUnreplicated || produce.request().listener().isLostOnFailover())
+            reportAsyncWrite(produce);
+        if (isUnreplicated)
+            delayedAcks.acknowledge(produce);
         else if (isr.isUnderMinIsr() && produce.isSafeToRetry())
             produce.fail(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
         else if (produce.requiredOffset() <= local.log().highWatermark())
@@ -227,13 +230,12 @@ final class LeaderAppends {
             await(produce);
     }
 
-    private void acknowledgeUnreplicated(PendingProduce produce) {
+    private void reportAsyncWrite(PendingProduce produce) {
         if (produce.sinceMs() >= nextAsyncReportMs && produce.request().origin() == AppendOrigin.CLIENT
                 && isr.registration().replicas().size() > 1) {
             nextAsyncReportMs = produce.sinceMs() + ASYNC_REPORT_INTERVAL_MS;
             context.cluster().reportAsyncWrite(local.id(), produce.sinceMs());
         }
-        delayedAcks.acknowledge(produce);
     }
 
     private void await(PendingProduce produce) {

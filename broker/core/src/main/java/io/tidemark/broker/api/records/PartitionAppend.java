@@ -160,6 +160,11 @@ final class PartitionAppend implements ProduceListener {
     }
 
     @Override
+    public boolean isLostOnFailover() {
+        return request.isOfOldProducer();
+    }
+
+    @Override
     public void recordsDone() {
         request.recordsDone();
     }

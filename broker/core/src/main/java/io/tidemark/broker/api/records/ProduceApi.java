@@ -95,7 +95,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             state.respond();
             return;
         }
-        if (request.body().acks() != ProduceRequest.ALL)
+        if (request.body().acks() != ProduceRequest.ALL || state.isOfOldProducer())
             request.connection().attribute(AcceptedChannels.ASYNC_WRITER).set(true);
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
         for (PartitionAppend append : state.openAppends()) {

@@ -58,6 +58,7 @@ final class ProduceRequestState {
     private final MetadataCache images;
     private final Responder<ProduceResponseData> responder;
     private final boolean lacksTransactionalId;
+    private final boolean isOfOldProducer;
     private final long heldMs;
     private final List<TopicAppends> topics = new ArrayList<>();
     private final List<PartitionAppend> open = new ArrayList<>();
@@ -73,6 +74,7 @@ final class ProduceRequestState {
         this.images = images;
         this.responder = responder;
         lacksTransactionalId = lacksTransactionalId(request.body());
+        isOfOldProducer = OldProducers.haveSent(request);
         heldMs = request.connection().heldMs();
         ClusterImage image = images.get();
         for (TopicProduceData topic : request.body().topicData()) {
@@ -89,6 +91,10 @@ final class ProduceRequestState {
     /** Returns the appends that were not refused yet; if there are none, the caller must call {@link #respond}. */
     List<PartitionAppend> openAppends() {
         return open;
+    }
+
+    boolean isOfOldProducer() {
+        return isOfOldProducer;
     }
 
     /** Returns how long its connection has held the request back. */

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
 public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
-    /** Set on a connection that has written with acks 0 or 1. Such clients often do not send a record again. */
+    /** Set on a writer with acks 0 or 1, or with an old client. Such clients often do not send a record again. */
     public static final AttributeKey<Boolean> ASYNC_WRITER = AttributeKey.valueOf("asyncWriter");
 
     private static final Logger LOG = LoggerFactory.getLogger(AcceptedChannels.class);

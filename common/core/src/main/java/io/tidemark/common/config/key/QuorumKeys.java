@@ -89,7 +89,8 @@ public final class QuorumKeys {
             .doc("A broker that has sent no heartbeat for this long is fenced, and others take over its"
                     + " partitions. One whose process has ended is fenced at once. One whose heartbeats have"
                     + " been late, or that has returned repeatedly, gets up to 9 seconds. Unless this key is set, a silent"
-                    + " broker also keeps the topics that have writers with acks 0 or 1 for 9 seconds.");
+                    + " broker also keeps the topics that have writers with acks 0 or 1, or with an old client"
+                    + " such as kafkajs, for 9 seconds.");
     public static final ConfigKey<Integer> INITIAL_BROKER_REGISTRATION_TIMEOUT_MS = TABLE
             .ms("initial.broker.registration.timeout.ms", 60_000)
             .atLeast(1).served()

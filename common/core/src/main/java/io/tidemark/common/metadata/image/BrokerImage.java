@@ -103,7 +103,7 @@ public record BrokerImage(BrokerRegistered registration) {
         return false;
     }
 
-    /** The topics that the broker has recently led for writers with acks 0 or 1. */
+    /** The topics that the broker has recently led for writers with acks 0 or 1, or with an old client. */
     public AsyncTopics asyncTopics() {
         return registration.getAsyncTopics();
     }

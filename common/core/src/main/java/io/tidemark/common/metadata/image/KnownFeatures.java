@@ -26,7 +26,7 @@ public final class KnownFeatures {
     /** The level of {@link #METADATA_VERSION} from which deleted topics are kept until they are purged. */
     public static final int WITH_DELETED_TOPICS = 4;
 
-    /** The level of {@link #METADATA_VERSION} from which brokers report the topics that get writes with acks 0 or 1. */
+    /** The level of {@link #METADATA_VERSION} from which brokers report their async topics. */
     public static final int WITH_ASYNC_TOPICS = 4;
 
     /**

@@ -44,7 +44,7 @@ final class BrokerEventFormatter {
         String ids = event.getAsyncTopics().getIdsList().stream().map(UuidValues::toUuid).map(Uuid::toString)
                 .collect(Collectors.joining(", "));
         return format(event.getBrokerId(), event.getBrokerEpoch(),
-                "has writers with acks 0 or 1 for the topics "
+                "has writers with acks 0 or 1 or an old client for the topics "
                         + (event.getAsyncTopics().getAll() ? "(all)" : ids.isEmpty() ? "(none)" : ids));
     }
 

@@ -90,7 +90,8 @@ class EventFormatterTest {
                 .isEqualTo("broker 2, epoch 17, has the log directories (none) online");
         assertThat(of(Events.asyncTopics(2, 17, List.of(new Uuid(5, 5)))))
                 .isEqualTo(
-                        "broker 2, epoch 17, has writers with acks 0 or 1 for the topics " + new Uuid(5, 5));
+                        "broker 2, epoch 17, has writers with acks 0 or 1 or an old client for the topics "
+                                + new Uuid(5, 5));
         assertThat(of(Events.unregistered(2, 17)))
                 .isEqualTo("broker 2, epoch 17, was removed from the cluster");
     }

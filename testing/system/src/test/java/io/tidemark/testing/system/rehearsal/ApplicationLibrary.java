@@ -22,6 +22,11 @@ enum ApplicationLibrary {
         this.mechanism = mechanism;
     }
 
+    /** Whether its topic keeps a leader whose disk stalls, since a change of leaders can lose this library's records. */
+    boolean waitsForStalledLeader() {
+        return guarantee == WriteGuarantee.ACKS_1 || this == KAFKAJS;
+    }
+
     /** The name of its application's topic and group. */
     String topic() {
         return "shop-" + this;

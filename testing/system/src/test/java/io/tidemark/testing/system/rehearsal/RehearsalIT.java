@@ -144,7 +144,7 @@ class RehearsalIT {
         try {
             Pause.ms(random.nextInt(3_000, 15_000));
             status.expect("diskStalled", node + " with " + site.logDirectory(node), List.of(node));
-            applications.expectProgress(each -> each.guarantee != ApplicationLibrary.WriteGuarantee.ACKS_1);
+            applications.expectProgress(each -> !each.waitsForStalledLeader());
             Pause.ms(LONG_STALL_MS);
         } finally {
             site.thawVolume(node);

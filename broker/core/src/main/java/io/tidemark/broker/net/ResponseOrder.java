@@ -37,6 +37,9 @@ final class ResponseOrder {
         /** What it has taken from the {@link ConnectionHeap}. */
         private long heapBytes;
 
+        /** The size of the pending requests up to this one, when it arrived. */
+        private long queuedBytes;
+
         PendingRequest(UnansweredRequest request, @Nullable ReceivedFrame frame) {
             this.frame = frame;
             this.request = request;
@@ -119,8 +122,9 @@ final class ResponseOrder {
             return null;
         pending.add(added);
         pendingBytes += added.frameBytes();
+        added.queuedBytes = pendingBytes;
         if (writePipeline != null)
-            writePipeline.received(context.clock().monotonicNanos());
+            writePipeline.bytes().received(context.clock().monotonicNanos());
         return added;
     }
 
@@ -147,12 +151,12 @@ final class ResponseOrder {
      */
     void announceNext(FrameReceiver receiver) {
         if (writePipeline != null)
-            writePipeline.announce(receiver.nextLength(), pendingBytes, context.clock().monotonicNanos());
+            writePipeline.bytes().announce(receiver.nextLength(), pendingBytes, context.clock().monotonicNanos());
     }
 
-    /** As {@link WritePipeline#heldMs}. */
+    /** As {@link BytesInDoubt#heldMs}. */
     long heldMs() {
-        return writePipeline == null ? 0 : writePipeline.heldMs();
+        return writePipeline == null ? 0 : writePipeline.bytes().heldMs();
     }
 
     private boolean isWritePipelineFull() {
@@ -190,16 +194,18 @@ final class ResponseOrder {
             PendingRequest first = pending.removeFirst();
             pendingBytes -= first.frameBytes();
             heap.release(first.heapBytes);
-            write(first.request, first.response);
+            write(first);
         }
         connection.onRequestComplete();
     }
 
-    private void write(UnansweredRequest request, @Nullable ApiMessage response) {
+    private void write(PendingRequest completed) {
+        UnansweredRequest request = completed.request;
+        ApiMessage response = completed.response;
         long nowNanos = timeouts.markActive();
         if (writePipeline != null && request instanceof UnansweredRequest.OfKafka answered
                 && answered.apiKey() == ApiKeys.PRODUCE)
-            writePipeline.add(nowNanos - answered.sinceNanos());
+            writePipeline.add(completed.queuedBytes, nowNanos - answered.sinceNanos());
         request.addTo(context.counters().requestsOf(connection.shard().host()), nowNanos, response);
         if (request instanceof UnansweredRequest.OfKafka kafka && !kafka.isOfFollower())
             connection.activity().onServed(response, kafka.unacknowledgedTopics(), nowNanos);

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Expects the responses that Kafka returns. */
 class ProduceApiTest {
@@ -337,8 +339,9 @@ class ProduceApiTest {
         }
     }
 
-    @Test
-    void heavyWriterWithoutIdempotenceHasOneFullBatchInDoubt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {75_000, 1_000_000})
+    void heavyWriterWithoutIdempotenceHasOneBatchInDoubtIfReplicationIsSlow(int batchBytes) throws Exception {
         Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
         broker.setOnTopic("two", "min.insync.replicas", "2");
         try (RawClient client = broker.connect()) {
@@ -346,7 +349,7 @@ class ProduceApiTest {
             client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
                     produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(300)));
             client.receive();
-            for (int bytes : List.of(1_000_000, 50_000)) {
+            for (int bytes : List.of(batchBytes, 50_000)) {
                 MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE,
                         new SimpleRecord(T0, new byte[bytes]));
                 client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,

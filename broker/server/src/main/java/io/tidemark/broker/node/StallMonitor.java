@@ -150,8 +150,9 @@ final class StallMonitor implements StallSource {
 
     /** A client that waits for a response would look for the new leaders only after its timeout. */
     private void sendClientsAway(boolean keepsAsyncWriters) {
-        LOG.warn("Closing all connections until the shards continue, since other brokers have taken over{}",
-                keepsAsyncWriters ? "; writers with acks 0 or 1 or an old client stay connected" : "");
+        LOG.warn("Closing {}, since other brokers have taken over",
+                keepsAsyncWriters ? "the connections except those of writers with acks 0 or 1 or an old client"
+                        : "all connections until the shards continue");
         areClientsAway = true;
         areAsyncWritersAway = !keepsAsyncWriters;
         listeners.forEach(each -> each.suspend(shards::isStuck, keepsAsyncWriters));

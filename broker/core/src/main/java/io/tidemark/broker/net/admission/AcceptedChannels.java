@@ -47,10 +47,11 @@ public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
     /**
      * Ends the connections, and each new one until {@link #resume}.
      *
-     * @param keepsAsyncWriters whether those with {@link #ASYNC_WRITER} stay open
+     * @param keepsAsyncWriters whether those with {@link #ASYNC_WRITER} stay open. New ones do too, since such a writer
+     *     may have to reconnect, and fails its records if it cannot.
      */
     public void suspend(Predicate<EventLoop> isStuck, boolean keepsAsyncWriters) {
-        isSuspended = true;
+        isSuspended = !keepsAsyncWriters;
         for (Channel each : open) {
             if (keepsAsyncWriters && each.hasAttr(ASYNC_WRITER))
                 continue;

@@ -78,6 +78,12 @@ class AcceptedChannelsTest {
     }
 
     @Test
+    void newConnectionsAreAcceptedWhileAsyncWritersStay() throws IOException {
+        acceptor.eventLoops().submit(() -> accepted.suspend(_ -> true, true)).syncUninterruptibly();
+        assertThat(firstByteOfNewConnection()).isEqualTo(GREETING);
+    }
+
+    @Test
     void clientThatHasResetItsConnectionDuringTheStallIsNoError() throws IOException {
         try (Socket gone = connect()) {
             assertThat(gone.getInputStream().read()).isEqualTo(GREETING);

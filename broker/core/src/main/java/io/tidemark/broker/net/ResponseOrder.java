@@ -151,7 +151,8 @@ final class ResponseOrder {
      */
     void announceNext(FrameReceiver receiver) {
         if (writePipeline != null)
-            writePipeline.bytes().announce(receiver.nextLength(), pendingBytes, context.clock().monotonicNanos());
+            writePipeline.bytes().announce(receiver.nextLength(), pendingBytes,
+                    context.clock().monotonicNanos());
     }
 
     /** As {@link BytesInDoubt#heldMs}. */

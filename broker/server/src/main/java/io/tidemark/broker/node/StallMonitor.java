@@ -151,7 +151,8 @@ final class StallMonitor implements StallSource {
     /** A client that waits for a response would look for the new leaders only after its timeout. */
     private void sendClientsAway(boolean keepsAsyncWriters) {
         LOG.warn("Closing {}, since other brokers have taken over",
-                keepsAsyncWriters ? "the connections except those of writers with acks 0 or 1 or an old client"
+                keepsAsyncWriters
+                        ? "the connections except those of writers with acks 0 or 1 or an old client"
                         : "all connections until the shards continue");
         areClientsAway = true;
         areAsyncWritersAway = !keepsAsyncWriters;

@@ -152,7 +152,7 @@ final class StallMonitor implements StallSource {
     private void sendClientsAway(boolean keepsAsyncWriters) {
         LOG.warn("Closing {}, since other brokers have taken over",
                 keepsAsyncWriters
-                        ? "the connections except those of writers with acks 0 or 1 or an old client"
+                        ? "connections, except those of writers with acks 0 or 1 or an old client"
                         : "all connections until the shards continue");
         areClientsAway = true;
         areAsyncWritersAway = !keepsAsyncWriters;

@@ -29,13 +29,26 @@ public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(AcceptedChannels.class);
 
+    /** Which new connections are accepted. */
+    private enum Admission {
+        ALL, SCREENED, NONE
+    }
+
+    private final FirstRequestScreen screen = new FirstRequestScreen();
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
-    private volatile boolean isSuspended;
+    private volatile Admission admission = Admission.ALL;
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel channel = (Channel) accepted;
-        if (isSuspended) {
+        if (admission == Admission.SCREENED)
+            screen.screen(channel, context.executor(), passed -> admit(context, passed));
+        else
+            admit(context, channel);
+    }
+
+    private void admit(ChannelHandlerContext context, Channel channel) {
+        if (admission == Admission.NONE) {
             channel.unsafe().closeForcibly();
             return;
         }
@@ -47,11 +60,11 @@ public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
     /**
      * Ends the connections, and each new one until {@link #resume}.
      *
-     * @param keepsAsyncWriters whether those with {@link #ASYNC_WRITER} stay open. New ones do too, since such a writer
-     *     may have to reconnect, and fails its records if it cannot.
+     * @param keepsAsyncWriters whether those with {@link #ASYNC_WRITER} stay open, and new ones that pass the
+     *     {@link FirstRequestScreen}
      */
     public void suspend(Predicate<EventLoop> isStuck, boolean keepsAsyncWriters) {
-        isSuspended = !keepsAsyncWriters;
+        admission = keepsAsyncWriters ? Admission.SCREENED : Admission.NONE;
         for (Channel each : open) {
             if (keepsAsyncWriters && each.hasAttr(ASYNC_WRITER))
                 continue;
@@ -62,7 +75,7 @@ public final class AcceptedChannels extends ChannelInboundHandlerAdapter {
     }
 
     public void resume() {
-        isSuspended = false;
+        admission = Admission.ALL;
     }
 
     /** Sends the client the end of the stream. The descriptor stays valid until the shard continues and closes it. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.tidemark.broker.net.ClientListener;
 import io.tidemark.common.port.ShardGroup;
@@ -12,6 +14,8 @@ import io.tidemark.sim.FailingFaultHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
@@ -20,6 +24,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
 class AcceptedChannelsTest {
@@ -36,6 +42,12 @@ class AcceptedChannelsTest {
                 @Override
                 protected void initChannel(Channel channel) {
                     latest.set(channel);
+                    channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+                        @Override
+                        public void channelRead(ChannelHandlerContext context, Object bytes) {
+                            Future<?> _ = context.writeAndFlush(bytes);
+                        }
+                    });
                     Future<?> _ = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {GREETING}));
                 }
             }).bind(InetAddress.getLoopbackAddress(), 0).syncUninterruptibly().channel();
@@ -77,10 +89,53 @@ class AcceptedChannelsTest {
         }
     }
 
-    @Test
-    void newConnectionsAreAcceptedWhileAsyncWritersStay() throws IOException {
+    private void suspendExceptAsyncWriters() {
         acceptor.eventLoops().submit(() -> accepted.suspend(_ -> true, true)).syncUninterruptibly();
-        assertThat(firstByteOfNewConnection()).isEqualTo(GREETING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"000000040000aabb", "000000040001aabb"})
+    void newConnectionThatBeginsWithProduceOrFetchIsServedWhole(String hex) throws IOException {
+        byte[] request = HexFormat.of().parseHex(hex);
+        suspendExceptAsyncWriters();
+        try (Socket socket = connect()) {
+            socket.getOutputStream().write(request);
+            assertThat(socket.getInputStream().read()).isEqualTo(GREETING);
+            assertThat(socket.getInputStream().readNBytes(request.length)).isEqualTo(request);
+        }
+    }
+
+    @Test
+    void silentConnectionsBeyondTheLimitAreClosedAndKeepNoWriterOut() throws IOException {
+        suspendExceptAsyncWriters();
+        Semaphore connected = new Semaphore(0);
+        acceptor.shard(0).execute(connected::acquireUninterruptibly);
+        List<Socket> silent = new ArrayList<>();
+        try {
+            for (int i = 0; i <= FirstRequestScreen.MAX_WAITING; i++)
+                silent.add(connect());
+            try (Socket writer = connect()) {
+                writer.getOutputStream().write(HexFormat.of().parseHex("000000040000"));
+                connected.release();
+                assertThat(writer.getInputStream().read()).isEqualTo(GREETING);
+            }
+            assertThat(silent.getLast().getInputStream().read()).isEqualTo(-1);
+        } finally {
+            connected.release();
+            for (Socket each : silent)
+                each.close();
+        }
+    }
+
+    /** ApiVersions, Metadata, TLS, an incomplete request, and nothing. */
+    @ParameterizedTest
+    @ValueSource(strings = {"000000040012", "000000040003", "160301020001", "0000", ""})
+    void otherNewConnectionIsClosed(String hex) throws IOException {
+        suspendExceptAsyncWriters();
+        try (Socket socket = connect()) {
+            socket.getOutputStream().write(HexFormat.of().parseHex(hex));
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
     }
 
     @Test

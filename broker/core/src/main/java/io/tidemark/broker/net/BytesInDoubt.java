@@ -4,11 +4,13 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Limits the bytes of a connection's unanswered writes, which its client would store again if the connection broke. The
- * limit is what the connection has recently got replicated in {@link #SPAN_NANOS}. That hides a round trip to distant
- * followers, while more would only queue on a link that is full. Owned by the connection's shard.
+ * limit is what the connection has recently got replicated in {@link #SPAN_MS} and a few round trips to the followers.
+ * That fills a long link, and more would only queue on one that is full. Owned by the connection's shard.
  */
 final class BytesInDoubt {
-    static final long SPAN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    static final int SPAN_MS = 100;
+    /** A write can take two round trips, and the limit must have room for a second one to grow. */
+    static final int SPAN_ROUND_TRIPS = 4;
     /** The smallest limit, so that a writer of small batches keeps up however long replication takes. */
     static final int MIN_BYTES = 64 << 10;
     /** The largest limit. Clients put that much into one request by default, and Kafka has one request in doubt. */
@@ -30,8 +32,10 @@ final class BytesInDoubt {
     private long heldMs;
 
     /** Counts a write that was answered after this time, with its own bytes and those that were unanswered before it. */
-    void add(long bytes, long nanos) {
-        long sample = Math.clamp(bytes * SPAN_NANOS / Math.max(nanos, 1), MIN_BYTES, MAX_BYTES);
+    void add(long bytes, long nanos, int roundTripMs) {
+        double spanNanos = (double) TimeUnit.MILLISECONDS
+                .toNanos(SPAN_MS + (long) SPAN_ROUND_TRIPS * roundTripMs);
+        long sample = Math.clamp((long) (bytes * spanNanos / Math.max(nanos, 1)), MIN_BYTES, MAX_BYTES);
         limitBytes += (sample - limitBytes) / SMOOTHING_DIVISOR;
     }
 

@@ -164,6 +164,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         responses.limitWritesInDoubt();
     }
 
+    /** Notes how far away the followers of the latest write are, for {@link BytesInDoubt}. Safe on any thread. */
+    public void setFollowerRoundTripMs(int ms) {
+        responses.setFollowerRoundTripMs(ms);
+    }
+
     /** Returns how long the current request has waited because the earlier ones were too large. On the shard. */
     public long heldMs() {
         return responses.heldMs();

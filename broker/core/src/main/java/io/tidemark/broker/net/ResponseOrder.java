@@ -92,6 +92,7 @@ final class ResponseOrder {
     private long pendingBytes;
     /** Null unless the connection {@linkplain #limitWritesInDoubt limits its writes}. */
     private @Nullable WritePipeline writePipeline;
+    private volatile int followerRoundTripMs;
     private boolean isEnded;
 
     ResponseOrder(ClientConnection connection, ListenerContext context,
@@ -155,6 +156,10 @@ final class ResponseOrder {
                     context.clock().monotonicNanos());
     }
 
+    void setFollowerRoundTripMs(int ms) {
+        followerRoundTripMs = ms;
+    }
+
     /** As {@link BytesInDoubt#heldMs}. */
     long heldMs() {
         return writePipeline == null ? 0 : writePipeline.bytes().heldMs();
@@ -205,8 +210,11 @@ final class ResponseOrder {
         ApiMessage response = completed.response;
         long nowNanos = timeouts.markActive();
         if (writePipeline != null && request instanceof UnansweredRequest.OfKafka answered
-                && answered.apiKey() == ApiKeys.PRODUCE)
-            writePipeline.add(completed.queuedBytes, nowNanos - answered.sinceNanos());
+                && answered.apiKey() == ApiKeys.PRODUCE) {
+            long tookNanos = nowNanos - answered.sinceNanos();
+            writePipeline.add(tookNanos);
+            writePipeline.bytes().add(completed.queuedBytes, tookNanos, followerRoundTripMs);
+        }
         request.addTo(context.counters().requestsOf(connection.shard().host()), nowNanos, response);
         if (request instanceof UnansweredRequest.OfKafka kafka && !kafka.isOfFollower())
             connection.activity().onServed(response, kafka.unacknowledgedTopics(), nowNanos);

@@ -23,9 +23,8 @@ final class WritePipeline {
         return bytes;
     }
 
-    /** Counts an answered write, as {@link BytesInDoubt#add}. */
-    void add(long queuedBytes, long nanos) {
-        bytes.add(queuedBytes, nanos);
+    /** Counts a write that was answered after this time. */
+    void add(long nanos) {
         depth = Math.min(depth + 1, NetLimits.MAX_UNANSWERED);
         averageNanos = averageNanos == UNKNOWN ? nanos
                 : averageNanos + (nanos - averageNanos) / SMOOTHING_DIVISOR;

@@ -12,7 +12,7 @@ class WritePipelineTest {
     @Test
     void writeIsOverdueAfterTwiceTheUsualTimeAndTheSlack() {
         assertThat(pipeline.isOverdue(Long.MAX_VALUE)).isFalse();
-        pipeline.add(1, SECOND_NANOS);
+        pipeline.add(SECOND_NANOS);
         assertThat(pipeline.isOverdue(2 * SECOND_NANOS + WritePipeline.SLACK_NANOS)).isFalse();
         assertThat(pipeline.isOverdue(2 * SECOND_NANOS + WritePipeline.SLACK_NANOS + 1)).isTrue();
     }
@@ -23,17 +23,17 @@ class WritePipelineTest {
             int depth = Math.min(1 + answered, NetLimits.MAX_UNANSWERED);
             assertThat(pipeline.isFull(depth - 1, 0, 0)).isFalse();
             assertThat(pipeline.isFull(depth, 0, 0)).isTrue();
-            pipeline.add(1, SECOND_NANOS);
+            pipeline.add(SECOND_NANOS);
         }
     }
 
     @Test
     void usualTimeFollowsALastingChange() {
-        pipeline.add(1, 0);
-        pipeline.add(1, SECOND_NANOS);
+        pipeline.add(0);
+        pipeline.add(SECOND_NANOS);
         assertThat(pipeline.isOverdue(SECOND_NANOS)).isTrue();
         for (int i = 0; i < 5; i++)
-            pipeline.add(1, SECOND_NANOS);
+            pipeline.add(SECOND_NANOS);
         assertThat(pipeline.isOverdue(SECOND_NANOS)).isFalse();
     }
 }

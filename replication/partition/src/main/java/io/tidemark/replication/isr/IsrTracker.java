@@ -167,6 +167,18 @@ public final class IsrTracker {
         return ms;
     }
 
+    /** Returns the longest round-trip time to a member of the ISR, as far as they are known. */
+    public int roundTripMs() {
+        long longestMs = 0;
+        for (int i = 0; i < followers.count(); i++) {
+            int brokerId = followers.get(i).brokerId();
+            long ms = context.distances().roundTripMs(brokerId);
+            if (ms != FollowerDistances.UNKNOWN_MS && isMember(brokerId))
+                longestMs = Math.max(longestMs, ms);
+        }
+        return (int) longestMs;
+    }
+
     public int countCatchingUp() {
         int count = 0;
         for (int i = 0; i < followers.count(); i++)

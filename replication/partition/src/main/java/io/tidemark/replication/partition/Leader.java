@@ -184,6 +184,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         recheckGate();
     }
 
+    int roundTripMs() {
+        return isr.roundTripMs();
+    }
+
     long neededSpanMs() {
         return isr.neededSpanMs();
     }

@@ -151,6 +151,11 @@ public final class Partition {
         return role.get() instanceof Leader leader ? leader.followers() : List.of();
     }
 
+    /** Returns the longest known round-trip time to an in-sync follower; 0 unless this replica leads. */
+    public int followerRoundTripMs() {
+        return role.get() instanceof Leader leader ? leader.roundTripMs() : 0;
+    }
+
     public BackpressureView backpressure() {
         context.shard().requireOwner(this);
         return role.backpressure();

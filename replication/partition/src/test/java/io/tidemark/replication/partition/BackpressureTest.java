@@ -78,6 +78,20 @@ class BackpressureTest {
     }
 
     @Test
+    void roundTripIsThatOfTheFarthestFollower() {
+        assertThat(it.call(it.partition::followerRoundTripMs)).isZero();
+        new TestWrite(it.partition, ALL, 100).admit(it);
+        followersReach(0);
+        for (int follower : List.of(2, 3))
+            it.run(() -> it.partition.sentToFollower(follower, 0, 100, 100, MB));
+        it.passMs(10);
+        it.followerFetches(2, 1, 1);
+        it.passMs(30);
+        it.followerFetches(3, 1, 1);
+        assertThat(it.call(it.partition::followerRoundTripMs)).isEqualTo(40);
+    }
+
+    @Test
     void partitionsShareOneWindowAndTakeTurns() {
         flood(20);
         List<TestWrite> others = IntStream.rangeClosed(1, 3)

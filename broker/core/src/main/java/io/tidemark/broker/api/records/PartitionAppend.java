@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.RecordChecks;
@@ -114,6 +115,10 @@ final class PartitionAppend implements ProduceListener {
     /** As {@link ProduceRequestState#heldMs}. */
     long heldMs() {
         return request.heldMs();
+    }
+
+    ClientConnection connection() {
+        return request.connection();
     }
 
     int index() {

@@ -188,8 +188,10 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         append.countIn(partition.traffic());
-        if (risksDuplicate(append, body))
+        if (risksDuplicate(append, body)) {
             append.resolveDoubtsIn(Objects.requireNonNull(inDoubt.get(on)));
+            append.connection().setFollowerRoundTripMs(partition.followerRoundTripMs());
+        }
         switch (check(on, partition, append)) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,
                     AppendOrigin.CLIENT, body.acks(), body.timeoutMs(), ProduceRequest.ANY_EPOCH, append));

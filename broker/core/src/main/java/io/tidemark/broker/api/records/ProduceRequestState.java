@@ -5,6 +5,7 @@ import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.LeaderHints;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.api.TopicNameChecks;
+import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.produce.BatchValidation;
@@ -91,6 +92,10 @@ final class ProduceRequestState {
     /** Returns the appends that were not refused yet; if there are none, the caller must call {@link #respond}. */
     List<PartitionAppend> openAppends() {
         return open;
+    }
+
+    ClientConnection connection() {
+        return request.connection();
     }
 
     boolean isOfOldProducer() {

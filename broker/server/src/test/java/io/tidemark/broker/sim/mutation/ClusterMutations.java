@@ -42,7 +42,7 @@ public final class ClusterMutations {
                     "if (log.highWatermark() < log.logEndOffset()) return log.highWatermark();"
                             + "EpochEndOffset own = log.endOffsetForEpoch(leader.leaderEpoch());"),
             new Mutation("acks=all is answered at the leader's append", SeedRunner.class, 1,
-                    PARTITION + "LeaderAppends", "if (produce.request().acks() != ProduceRequest.ALL)",
+                    PARTITION + "LeaderAppends", "if (isUnreplicated)",
                     "if (true)"),
             new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class,
                     891, "io.tidemark.controller.decision.partition.IsrProposals",

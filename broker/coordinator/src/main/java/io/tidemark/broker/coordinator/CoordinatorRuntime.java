@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -153,13 +154,23 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
         TopicImage topic = images.get().topics().topic(kind.topic());
         int number = topic == null ? -1 : partitionOf(key, topic.partitions().size());
         if (topic == null || images.mayHaveSuccessor(topic.partitions().get(number))
-                || images.isLeaderStale(topic, number)) {
+                || images.isLeaderStale(topic, number) || isHandedOver(topic, number)) {
             refused.accept(Errors.NOT_COORDINATOR);
             return;
         }
         ShardCoordinators<M, S, R> on = ofPartition(number);
         on.shard().dispatch(() -> on.submit(number, work, refused),
                 () -> refused.accept(Errors.COORDINATOR_NOT_AVAILABLE));
+    }
+
+    private boolean isHandedOver(TopicImage topic, int number) {
+        return images.isReplacedWhileStuck() && topic.partitions().get(number).leader() != images.brokerId();
+    }
+
+    private boolean areAllHandedOver() {
+        TopicImage topic = images.get().topics().topic(kind.topic());
+        return images.isReplacedWhileStuck() && (topic == null
+                || IntStream.range(0, topic.partitions().size()).allMatch(each -> isHandedOver(topic, each)));
     }
 
     private ShardCoordinators<M, S, R> ofPartition(int number) {
@@ -228,6 +239,10 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
 
     private <T> void queryEach(Function<Coordinator<M, S, R>, Query<M, S, R, T>> question,
             QueryCallback<T> done) {
+        if (areAllHandedOver()) {
+            done.accept(List.of(), Errors.NONE);
+            return;
+        }
         AtomicReference<Errors> error = new AtomicReference<>(Errors.NONE);
         List<List<T>> results = new ArrayList<>();
         Countdown running = new Countdown(shards.size(),

@@ -156,6 +156,11 @@ public final class FetchSession {
         return bytes <= memory.bytes() || memory.admits(bytes - memory.bytes());
     }
 
+    /** Returns whether a fetch could wait for a stuck shard, although another broker leads one of the partitions. */
+    public boolean hasHandedOverPartition() {
+        return keys.keySet().stream().anyMatch(replicas::isHandedOver);
+    }
+
     /** Visits the shards that have a part in each fetch. */
     public void forEachShard(Consumer<Shard> visitor) {
         for (ShardPart part : parts.values()) {

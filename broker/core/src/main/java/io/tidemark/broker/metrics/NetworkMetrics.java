@@ -93,7 +93,7 @@ public final class NetworkMetrics implements MetricSource {
         MetricFamily errors = page.counter("kafka_network_requestmetrics_errors_total",
                 "Errors in responses; Produce and Fetch have one for each partition.", "request", "error");
         Map<List<String>, Long> errorCounts = new HashMap<>();
-        for (EventLoopShard shard : shards) {
+        for (EventLoopShard shard : network.hosts().all()) {
             for (Requests each : ShardSlices.<RequestMeters, Requests>read(shard,
                     () -> List.of(network.counters().requestsOf(shard)),
                     (meters, rows) -> rows.addAll(meters.copy()))) {

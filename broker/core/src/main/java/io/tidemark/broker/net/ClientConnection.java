@@ -9,7 +9,6 @@ import io.netty.util.AttributeKey;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.activity.ConnectionActivity;
 import io.tidemark.broker.net.affinity.ConnectionShard;
-import io.tidemark.broker.net.affinity.MovePolicy;
 import io.tidemark.broker.net.affinity.ShardAffinity;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
@@ -79,14 +78,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** The number of {@link #hold holds} that have not ended. */
     private int holds;
 
-    ClientConnection(Channel channel, EventLoopShard host, MovePolicy moves, ListenerContext context,
+    ClientConnection(Channel channel, EventLoopShard host, ShardAffinity affinity, ListenerContext context,
             FrameReceiver receiver) {
         this.channel = channel;
+        this.affinity = affinity;
         this.context = context;
         this.receiver = receiver;
         identity = new ClientIdentity(channel, context.listenerName());
         shard = new ConnectionShard(channel, host);
-        affinity = new ShardAffinity(host, moves, context.clock());
         memory = new ConnectionMemory(this, receiver, context);
         drain = new SocketDrain(shard, memory::isWriter);
         unsent = new UnsentResponses(this, channel, context);
@@ -111,8 +110,18 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** Notes that a shard has a part in the current request; the connection moves to the one that has most. On the shard. */
     public void uses(Shard ofPartitions) {
         EventLoopShard target = affinity.vote(ofPartitions, isBroker());
-        if (target != null && !isDisconnected())
+        if (target != null)
+            tryMoveTo(target);
+    }
+
+    void tryMoveTo(EventLoopShard target) {
+        if (!isDisconnected())
             shard.tryMoveTo(target, new HostChange());
+    }
+
+    /** Whether a request waits for its response, or for the memory to be read. */
+    boolean hasPendingRequests() {
+        return responses.size() > 0 || !memory.mayRead();
     }
 
     @Nullable
@@ -206,7 +215,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         identity.onConnected();
         activity.onOpened(context.counters().clientsOf(shard.host()));
         requests.start(receiver);
-        timeouts.start(() -> responses.size() > 0 || mute.isActive() || !memory.mayRead());
+        timeouts.start(() -> hasPendingRequests() || mute.isActive());
     }
 
     @Override

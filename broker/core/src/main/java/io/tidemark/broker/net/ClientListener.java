@@ -20,8 +20,10 @@ import io.tidemark.broker.net.admission.AcceptedChannels;
 import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.admission.RefusedChannels;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.affinity.ConnectionShard;
 import io.tidemark.broker.net.affinity.MovePolicy;
+import io.tidemark.broker.net.affinity.ShardAffinity;
 import io.tidemark.broker.net.frame.FrameBufferAllocator;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.SocketBuffers;
@@ -38,7 +40,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,13 +48,17 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
 public final class ClientListener implements AutoCloseable {
+    /** How often a connection on the standby checks whether it can go to a shard. */
+    private static final int STANDBY_CHECK_MS = 250;
+
     private final Listener listener;
-    private final ShardGroup shards;
+    private final ConnectionHosts hosts;
     private final ConnectionQuota quota;
     private final @Nullable ConnectionReserve reserve;
     private final MovePolicy moves = new MovePolicy(EventLoopShard::utilization);
     private final RefusedChannels refused = new RefusedChannels();
-    private final AcceptedChannels accepted = new AcceptedChannels();
+    private final ServerBootstrap bootstrap = new ServerBootstrap();
+    private final AcceptedChannels accepted;
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
 
     /** The number of pauses that have not ended; accepting resumes after the last one. */
@@ -64,17 +69,18 @@ public final class ClientListener implements AutoCloseable {
     private volatile int port;
 
     /** Creates a listener that accepts no connection beyond its quota. */
-    ClientListener(Listener listener, ShardGroup shards, ConnectionQuota quota) {
-        this(listener, shards, quota, null);
+    ClientListener(Listener listener, ConnectionHosts hosts, ConnectionQuota quota) {
+        this(listener, hosts, quota, null);
     }
 
     /** @param quota shared by the node's listeners */
-    ClientListener(Listener listener, ShardGroup shards, ConnectionQuota quota,
+    ClientListener(Listener listener, ConnectionHosts hosts, ConnectionQuota quota,
             @Nullable ConnectionReserve reserve) {
         this.listener = listener;
-        this.shards = shards;
+        this.hosts = hosts;
         this.quota = quota;
         this.reserve = reserve;
+        accepted = new AcceptedChannels(hosts, bootstrap.config());
         port = listener.port();
     }
 
@@ -95,8 +101,8 @@ public final class ClientListener implements AutoCloseable {
         } catch (IOException e) {
             throw cannotBeOpened(e);
         }
-        ChannelFuture registered = buffers.applyTo(new ServerBootstrap())
-                .group(acceptors.eventLoops(), shards.eventLoops())
+        ChannelFuture registered = buffers.applyTo(bootstrap)
+                .group(acceptors.eventLoops(), hosts.shards().eventLoops())
                 .handler(accepted)
                 .channel(serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true)
@@ -191,20 +197,36 @@ public final class ClientListener implements AutoCloseable {
     }
 
     private ClientConnection addConnection(SocketChannel channel, ListenerContext setupNow) {
-        EventLoopShard shard = shards.shardOf(channel.eventLoop());
+        EventLoopShard host = hosts.of(channel.eventLoop());
+        EventLoopShard home = hosts.isStandby(host) ? hosts.nextShard() : host;
+        ShardAffinity affinity = new ShardAffinity(home, moves, setupNow.clock());
         FrameReceiver receiver = new FrameReceiver(channel.alloc(),
                 WireLimits.REQUESTS.withMaxFrameBytes(setupNow.limits().maxFrameBytes()));
         if (channel instanceof EpollSocketChannel)
             channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT,
                     NetLimits.UNSENT_IN_KERNEL_BYTES);
         channel.config().setMessageSizeEstimator(ResponseSizeEstimator.INSTANCE);
-        ClientConnection connection = new ClientConnection(channel, shard, moves, setupNow, receiver);
+        ClientConnection connection = new ClientConnection(channel, host, affinity, setupNow, receiver);
         if (setupNow.security().isEncrypted())
             setupNow.security().encrypt(channel, connection, setupNow.counters());
         else
             channel.config().setRecvByteBufAllocator(new FrameBufferAllocator(receiver));
         channel.pipeline().addLast(connection);
+        if (hosts.isStandby(host)) {
+            affinity.stayUntilMoved();
+            leaveStandbyLater(connection, home);
+        }
         return connection;
+    }
+
+    private void leaveStandbyLater(ClientConnection connection, EventLoopShard home) {
+        connection.shard().schedule(STANDBY_CHECK_MS, () -> {
+            if (connection.isClosed() || !hosts.isStandby(connection.shard().host()))
+                return;
+            if (!hosts.isAnyShardStuck())
+                connection.tryMoveTo(home);
+            leaveStandbyLater(connection, home);
+        });
     }
 
     private void count(SocketChannel channel, NetCounters counters, Runnable whenClosed) {
@@ -243,13 +265,13 @@ public final class ClientListener implements AutoCloseable {
         return connections.size();
     }
 
-    /** As {@link AcceptedChannels#suspend}, which also closes the connections of stuck shards. On the acceptor. */
-    public void suspend(Predicate<EventLoopShard> isStuck, boolean keepsAsyncWriters) {
-        accepted.suspend(loop -> isStuck.test(shards.shardOf(loop)), keepsAsyncWriters);
+    /** Gives the standby the connections that a stuck shard has not taken. */
+    void divert() {
+        accepted.offerAgain();
     }
 
-    public void resume() {
-        accepted.resume();
+    void evict(ClientEviction eviction) {
+        connections.forEach(each -> eviction.apply(each, hosts));
     }
 
     /** Stops to accept connections, and releases the address; existing connections stay open. */

@@ -4,6 +4,7 @@ import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.broker.net.admission.ConnectionReserve;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.frame.ResponseBuffers;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.ConnectionSecurity;
@@ -23,17 +24,17 @@ import io.tidemark.common.wire.ResponseEncoder;
 import io.tidemark.common.wire.ServedVersions;
 import io.tidemark.common.wire.WireLimits;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 
 /** All client listeners of a node. Opening and closing may block; everything else is safe on any thread. */
 public final class ClientNetwork implements AutoCloseable {
     private final NodeConfig config;
-    private final ShardGroup shards;
+    private final ConnectionHosts hosts;
     private final Clock clock;
     private final ConnectionSecurity security;
     private final NetCounters counters = new NetCounters();
@@ -43,26 +44,26 @@ public final class ClientNetwork implements AutoCloseable {
             NetLimits.UNREAD_GRACE_MS);
     private final AddressQuotas addressQuotas;
     private final ConnectionQuota quota;
-    private final List<ClientListener> ports = new ArrayList<>();
+    private final List<ClientListener> ports = new CopyOnWriteArrayList<>();
     private final Optional<ClientListener> health;
 
     /**
      * @param security of the listeners that do not speak PLAINTEXT
      * @param connections the budget of the connections
      */
-    public ClientNetwork(NodeConfig config, ShardGroup shards, Clock clock, ConnectionSecurity security,
+    public ClientNetwork(NodeConfig config, ConnectionHosts hosts, Clock clock, ConnectionSecurity security,
             MemoryBudget connections) {
         this.config = config;
-        this.shards = shards;
+        this.hosts = hosts;
         this.clock = clock;
         this.security = security;
         memory = new RequestMemory(NetLimits.of(config).requestMemoryBytes(),
-                Runtime.getRuntime().maxMemory(), shards.all());
+                Runtime.getRuntime().maxMemory(), hosts);
         addressQuotas = newAddressQuotas(config, clock);
         quota = new ConnectionQuota(
                 ConnectionLimits.of(new DynamicBrokerConfig(config, Map.of(), Map.of()), config.listeners()),
                 addressQuotas, connections, clock);
-        health = HealthListener.of(config, shards, addressQuotas, clock);
+        health = HealthListener.of(config, hosts, addressQuotas, clock);
     }
 
     static AddressQuotas newAddressQuotas(NodeConfig config, Clock clock) {
@@ -89,14 +90,14 @@ public final class ClientNetwork implements AutoCloseable {
      * Reserves the addresses of all listeners, or none. Connections are refused until {@link #accept}, so clients try
      * another node immediately.
      *
-     * @param acceptors accept the connections; if they are not the shards, they can refuse clients while those are stuck
+     * @param acceptors accept the connections; if they are not the shards, clients can connect while those are stuck
      * @throws IOException if an address cannot be bound or a limit has no effect, with a sentence for the operator
      */
     public void bind(ShardGroup acceptors) throws IOException {
         ConnectionLimits.requireEffective(config);
         try {
             for (Listener listener : config.listeners().ofClients()) {
-                ClientListener clientListener = new ClientListener(listener, shards, quota,
+                ClientListener clientListener = new ClientListener(listener, hosts, quota,
                         ConnectionReserve.forHeap(Runtime.getRuntime().maxMemory()));
                 ports.add(clientListener);
                 clientListener.bind(acceptors, config.get(ListenerKeys.SOCKET_LISTEN_BACKLOG_SIZE),
@@ -142,6 +143,25 @@ public final class ClientNetwork implements AutoCloseable {
         return new ListenerContext(clientListener.listener().name(), clock, limits, memory, unsent, decoder,
                 encoder, requests, counters, unserved,
                 ListenerSecurity.of(config, clientListener.listener(), security));
+    }
+
+    /** Sets whether new connections go to the standby. */
+    public void setAnyShardStuck(boolean isStuck) {
+        if (isStuck == hosts.isAnyShardStuck())
+            return;
+        hosts.setAnyShardStuck(isStuck);
+        if (isStuck) {
+            ports.forEach(ClientListener::divert);
+            health.ifPresent(ClientListener::divert);
+        }
+    }
+
+    public void evict(ClientEviction eviction) {
+        ports.forEach(each -> each.evict(eviction));
+    }
+
+    public ConnectionHosts hosts() {
+        return hosts;
     }
 
     /** Returns the bound listeners, in the order of the configuration. */

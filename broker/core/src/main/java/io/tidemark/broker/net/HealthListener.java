@@ -3,12 +3,12 @@ package io.tidemark.broker.net;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.MemoryBudget;
-import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.wire.DecodedRequest;
 import java.util.Optional;
@@ -27,14 +27,14 @@ final class HealthListener {
     private HealthListener() {}
 
     /** Creates the listener; empty if the node has none. */
-    static Optional<ClientListener> of(NodeConfig config, ShardGroup shards, AddressQuotas addresses,
+    static Optional<ClientListener> of(NodeConfig config, ConnectionHosts hosts, AddressQuotas addresses,
             Clock clock) {
         ConnectionLimits limits = ConnectionLimits.fixed(MAX_CONNECTIONS);
         return config.get(ListenerKeys.HEALTH_LISTENER).map(address -> {
             int colon = address.lastIndexOf(':');
             String host = address.substring(0, colon).replace("[", "").replace("]", "");
             return new ClientListener(new Listener(NAME, SecurityProtocol.PLAINTEXT, host,
-                    Integer.parseInt(address.substring(colon + 1))), shards,
+                    Integer.parseInt(address.substring(colon + 1))), hosts,
                     new ConnectionQuota(limits, addresses, MemoryBudget.unlimited(), clock));
         });
     }

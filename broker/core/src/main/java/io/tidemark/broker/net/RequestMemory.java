@@ -1,8 +1,7 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.memory.FrameMemory;
-import io.tidemark.common.port.Shard;
-import java.util.List;
 
 /**
  * The memory of requests, of all connections together: the direct memory of their frames ({@link ConnectionMemory}),
@@ -17,8 +16,12 @@ final class RequestMemory {
     private final ClientMemoryLimit decoded;
 
     /** @param bound of the frames, in bytes; {@link Long#MAX_VALUE} for no limit */
-    RequestMemory(long bound, long maxHeapBytes, List<? extends Shard> shards) {
-        frames = new FrameMemory(bound, shards);
+    RequestMemory(long bound, long maxHeapBytes, ConnectionHosts hosts) {
+        this(new FrameMemory(bound, hosts.shards().all(), hosts.standby()), maxHeapBytes);
+    }
+
+    RequestMemory(FrameMemory frames, long maxHeapBytes) {
+        this.frames = frames;
         heapBound = maxHeapBytes / NetLimits.DECODED_ONE_IN;
         decoded = new ClientMemoryLimit(heapBound / 2, NetLimits.DECODED_GRACE_MS);
     }

@@ -4,6 +4,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.socket.SocketChannel;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
@@ -30,7 +31,7 @@ public final class ToolNetwork {
     private static final long REQUEST_MEMORY_BYTES = 16 << 20;
 
     private final NodeConfig config;
-    private final ShardGroup shards;
+    private final ConnectionHosts hosts;
     private final Clock clock;
     private final ListenerSecurity security;
     private final ClientListener connections;
@@ -39,10 +40,10 @@ public final class ToolNetwork {
     public ToolNetwork(NodeConfig config, Listener listener, ShardGroup shards, Clock clock,
             ConnectionSecurity security) throws IOException {
         this.config = config;
-        this.shards = shards;
         this.clock = clock;
         this.security = ListenerSecurity.of(config, listener, security);
-        connections = new ClientListener(listener, shards,
+        hosts = new ConnectionHosts(shards);
+        connections = new ClientListener(listener, hosts,
                 new ConnectionQuota(ConnectionLimits.fixed(MAX_CONNECTIONS),
                         ClientNetwork.newAddressQuotas(config, clock), MemoryBudget.unlimited(), clock));
     }
@@ -55,8 +56,7 @@ public final class ToolNetwork {
                 Math.min(node.requestMemoryBytes(), REQUEST_MEMORY_BYTES), node.maxIdleMs(),
                 node.maxFrameMs(), node.maxLoginMs());
         ListenerContext context = new ListenerContext(connections.listener().name(), clock, limits,
-                new RequestMemory(limits.requestMemoryBytes(), Runtime.getRuntime().maxMemory(),
-                        shards.all()),
+                new RequestMemory(limits.requestMemoryBytes(), Runtime.getRuntime().maxMemory(), hosts),
                 new ClientMemoryLimit(NetLimits.MIN_UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
                 ClientNetwork.decoder(limits, served), new ResponseEncoder(PooledByteBufAllocator.DEFAULT),
                 requests,

@@ -32,6 +32,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile TopicSettings settings;
     private volatile long stuckMs;
+    private volatile boolean isReplacedWhileStuck;
 
     /** @param contact tracks the responses of the controllers, or null */
     public MetadataCache(NodeConfig node, @Nullable ControllerContact contact) {
@@ -136,6 +137,26 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     public long stuckMs() {
         return stuckMs;
+    }
+
+    /** Records whether other brokers have taken over from this one, and its shards have yet to learn of that. */
+    public void setReplacedWhileStuck(boolean isReplaced) {
+        isReplacedWhileStuck = isReplaced;
+    }
+
+    public boolean isReplacedWhileStuck() {
+        return isReplacedWhileStuck;
+    }
+
+    /**
+     * Returns whether a request for the partition must be refused without asking its shard, which may be stuck. The client
+     * would otherwise wait for its timeout, although another broker leads.
+     */
+    public boolean isHandedOver(TopicIdPartition partition) {
+        if (!isReplacedWhileStuck)
+            return false;
+        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
+        return known == null || known.leader() != node.nodeId();
     }
 
     /** Returns for how many milliseconds the controllers have not answered; 0 if they are only distant, -1 if they never did. */

@@ -223,6 +223,11 @@ public final class ReplicaHost {
         return migrations;
     }
 
+    /** As {@link MetadataCache#isHandedOver}. */
+    public boolean isHandedOver(TopicIdPartition partition) {
+        return dependencies.cache().isHandedOver(partition);
+    }
+
     /** The replicas of each shard. */
     public List<ShardReplicas> shards() {
         return shards;

@@ -12,6 +12,7 @@ import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.peer.Peers;
@@ -70,6 +71,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -142,6 +144,9 @@ public final class TestBroker implements AutoCloseable {
     private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE, 0);
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards;
+    /** It also accepts the connections. */
+    private final ShardGroup standby = ShardGroup.start("standby", 1, new FailingFaultHandler());
+    private final Semaphore mayContinue = new Semaphore(0);
     private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
     private final MemoryBudgets budgets;
     private final List<LogEnvironment> environments;
@@ -186,12 +191,13 @@ public final class TestBroker implements AutoCloseable {
                 new ReplicaHost.Dependencies(config, shards.all(), placement, store, io, SystemClock.INSTANCE,
                         new FailingFaultHandler(), images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
                         DamageListener.NONE, (context, _) -> context));
-        network = new ClientNetwork(config, shards, SystemClock.INSTANCE,
+        network = new ClientNetwork(config, new ConnectionHosts(shards, standby.shard(0)),
+                SystemClock.INSTANCE,
                 new ConnectionSecurity(NodeTls.load(config),
                         NodeAuthentication.load(config, () -> images.get().access(), SystemClock.INSTANCE),
                         io, new RefusalLog(shards.shard(0), SystemClock.INSTANCE)),
                 budgets.of(StateKind.CONNECTIONS));
-        network.bind(shards);
+        network.bind(standby);
         ApiRouter router = new ApiRouter(SELF, handlers(feature, random),
                 List.of(requests, new BrokerRecognition(_ -> areClientsBrokers)
                         .andThen(quotas.filter(_ -> areClientsBrokers))),
@@ -377,6 +383,24 @@ public final class TestBroker implements AutoCloseable {
         Waits.until("a load", () -> onShard(Objects.requireNonNull(loads)::release));
     }
 
+    /** Blocks the first shard until {@link #unblockShard}, as a hung disk would. The broker counts as replaced. */
+    public void blockShard() {
+        Semaphore blocked = new Semaphore(0);
+        shards.shard(0).execute(() -> {
+            blocked.release();
+            mayContinue.acquireUninterruptibly();
+        });
+        blocked.acquireUninterruptibly();
+        network.setAnyShardStuck(true);
+        images.setReplacedWhileStuck(true);
+    }
+
+    public void unblockShard() {
+        mayContinue.release();
+        network.setAnyShardStuck(false);
+        images.setReplacedWhileStuck(false);
+    }
+
     private <T> T onShard(Supplier<T> task) {
         return on(shards.shard(0), task);
     }
@@ -433,9 +457,10 @@ public final class TestBroker implements AutoCloseable {
 
     @Override
     public void close() {
+        unblockShard();
         network.close();
         try {
-            if (!shards.close(REST_MS) || !io.close(REST_MS))
+            if (!ShardGroup.closeTogether(List.of(standby, shards), REST_MS) || !io.close(REST_MS))
                 throw new AssertionError("a thread hangs");
         } catch (InterruptedException e) {
             throw new AssertionError(e);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.port.MemoryBudget;
@@ -81,7 +82,7 @@ class ClientListenerTest {
 
     private ClientListener port(int number) {
         return new ClientListener(new Listener("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", number),
-                shards,
+                new ConnectionHosts(shards),
                 new ConnectionQuota(TestNetwork.limits(10, 10),
                         new AddressQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE),
                         MemoryBudget.unlimited(),

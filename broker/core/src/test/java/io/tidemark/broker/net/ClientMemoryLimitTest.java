@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.DefaultFileRegion;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.memory.FrameMemory;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.sim.SimulatedScheduler;
 import java.io.ByteArrayOutputStream;
@@ -245,7 +246,7 @@ class ClientMemoryLimitTest {
     @Test
     void userWhoFillsTheHeapNeitherKeepsOthersOutNorGetsThemClosed() {
         var shard = new SimulatedScheduler(1).process("broker").shard("shard");
-        RequestMemory memory = new RequestMemory(1, 64 << 20, List.of(shard));
+        RequestMemory memory = new RequestMemory(new FrameMemory(1, List.of(shard)), 64 << 20);
         List<String> closed = new ArrayList<>();
         memory.decoded().share(() -> "shop", () -> closed.add("shop")).set(100_000, 0);
         memory.decoded().share(() -> "greedy", () -> closed.add("greedy")).set(16 << 20, 1);

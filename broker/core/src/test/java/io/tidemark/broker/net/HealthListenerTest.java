@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.config.NodeConfig;
@@ -67,7 +68,8 @@ class HealthListenerTest {
                 "health.listener=127.0.0.1:" + port);
         ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
         BoundedPool handshakes = new BoundedPool("tls-handshake", 1, 1, new FailingFaultHandler());
-        try (ClientNetwork network = new ClientNetwork(config, shards, SystemClock.INSTANCE,
+        try (ClientNetwork network = new ClientNetwork(config, new ConnectionHosts(shards),
+                SystemClock.INSTANCE,
                 new ConnectionSecurity(
                         NodeTls.load(config),
                         NodeAuthentication.load(config, ClusterImage.EMPTY::access, SystemClock.INSTANCE),

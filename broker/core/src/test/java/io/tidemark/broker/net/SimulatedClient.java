@@ -3,6 +3,8 @@ package io.tidemark.broker.net;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.affinity.MovePolicy;
+import io.tidemark.broker.net.affinity.ShardAffinity;
+import io.tidemark.broker.net.memory.FrameMemory;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
@@ -22,10 +24,12 @@ public final class SimulatedClient {
     public static ClientConnection connection() {
         ListenerContext context = new ListenerContext("PLAINTEXT", SystemClock.INSTANCE,
                 new NetLimits(1, 1, 0, 1, 30_000),
-                new RequestMemory(1, 1, List.of(new SimulatedScheduler(1).process("broker").shard("shard"))),
+                new RequestMemory(new FrameMemory(1,
+                        List.of(new SimulatedScheduler(1).process("broker").shard("shard"))), 1),
                 new ClientMemoryLimit(1, 1), null, null, null, null, null,
                 plaintext());
-        return new ClientConnection(new EmbeddedChannel(), null, new MovePolicy(_ -> 0), context, null);
+        return new ClientConnection(new EmbeddedChannel(), null,
+                new ShardAffinity(null, new MovePolicy(_ -> 0), SystemClock.INSTANCE), context, null);
     }
 
     @SuppressWarnings("NullAway")

@@ -1,10 +1,12 @@
 package io.tidemark.broker.net;
 
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
@@ -61,7 +63,10 @@ final class TestNetwork implements AutoCloseable {
 
     /** Called on the shard with each request. */
     volatile Consumer<DecodedRequest.Request> work = _ -> {};
+    final ConnectionHosts hosts;
     private final ShardGroup shards;
+    private final ShardGroup standby = ShardGroup.start("standby", 1, new FailingFaultHandler());
+    private final ShardGroup acceptor = ShardGroup.start("acceptor", 1, new FailingFaultHandler());
     private final BoundedPool handshakes = new BoundedPool("tls-handshake", 1, 100,
             new FailingFaultHandler());
     private final ClientListener clientListener;
@@ -93,7 +98,8 @@ final class TestNetwork implements AutoCloseable {
                 "log.dirs=/data", settings);
         Listener listenerConfig = config.listeners().bound().getFirst();
         shards = ShardGroup.start(shardCount, new FailingFaultHandler());
-        memory = new RequestMemory(limits.requestMemoryBytes(), HEAP_BYTES, shards.all());
+        hosts = new ConnectionHosts(shards, standby.shard(0));
+        memory = new RequestMemory(limits.requestMemoryBytes(), HEAP_BYTES, hosts);
         RequestListener listener = new RequestListener() {
             @Override
             public void onRequest(ClientConnection connection, DecodedRequest.Request request,
@@ -127,8 +133,8 @@ final class TestNetwork implements AutoCloseable {
         addressQuotas = new AddressQuotas(new RateWindows(11, 1_000), clock);
         quota = new ConnectionQuota(limits(maxConnections, Integer.MAX_VALUE), addressQuotas,
                 MemoryBudget.unlimited(), clock);
-        clientListener = new ClientListener(listenerConfig, shards, quota);
-        clientListener.bind(shards, 50, SocketBuffers.ofListeners(config));
+        clientListener = new ClientListener(listenerConfig, hosts, quota);
+        clientListener.bind(acceptor, 50, SocketBuffers.ofListeners(config));
         clientListener.accept(context);
     }
 
@@ -146,6 +152,10 @@ final class TestNetwork implements AutoCloseable {
         return shards.shard(index);
     }
 
+    int pendingTasks(int index) {
+        return ((SingleThreadEventExecutor) shards.shard(index).eventLoop()).pendingTasks();
+    }
+
     int connectionCount() {
         return clientListener.connectionCount();
     }
@@ -160,6 +170,15 @@ final class TestNetwork implements AutoCloseable {
         return requests.get(index);
     }
 
+    void divert() {
+        hosts.setAnyShardStuck(true);
+        clientListener.divert();
+    }
+
+    void evict(ClientEviction eviction) {
+        clientListener.evict(eviction);
+    }
+
     /** Closes the channels, of which their handlers learn later. */
     void closeConnections() {
         clientListener.closeConnections();
@@ -169,7 +188,7 @@ final class TestNetwork implements AutoCloseable {
     public void close() {
         clientListener.close();
         try {
-            if (!shards.close(10_000))
+            if (!ShardGroup.closeTogether(List.of(acceptor, standby, shards), 10_000))
                 throw new AssertionError("a shard hangs");
         } catch (InterruptedException e) {
             throw new AssertionError(e);

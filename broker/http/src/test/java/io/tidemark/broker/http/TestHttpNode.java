@@ -7,6 +7,7 @@ import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.access.AccessRight;
@@ -76,7 +77,8 @@ final class TestHttpNode implements HttpApplication {
         security = new ConnectionSecurity(endpoint.addTls(NodeTls.load(config), config),
                 NodeAuthentication.load(config, () -> access, clock), Runnable::run,
                 new RefusalLog(timers.shard(0), clock, refusals::add));
-        ConnectionQuota quota = new ClientNetwork(config, timers, clock, security, MemoryBudget.unlimited())
+        ConnectionQuota quota = new ClientNetwork(config, new ConnectionHosts(timers), clock, security,
+                MemoryBudget.unlimited())
                 .quota();
         listener = new HttpListener(endpoint, new HttpEnvironment(config, clock, SystemRandomness.INSTANCE,
                 new FailingFaultHandler(), security, () -> access, quota), limits);

@@ -10,6 +10,7 @@ import io.tidemark.broker.http.HttpListener;
 import io.tidemark.broker.latency.SlowDiskExchange;
 import io.tidemark.broker.metrics.NetworkMetrics;
 import io.tidemark.broker.net.ClientNetwork;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
@@ -86,6 +87,7 @@ final class BrokerNode {
     private final MemoryBudgets budgets;
     private final ShardGroup shards;
     private final ShardGroup metadata;
+    private final ShardGroup standby;
     private final StuckShardDetector progress;
     private final BoundedPool io;
     private final BoundedPool workers;
@@ -116,6 +118,7 @@ final class BrokerNode {
         FaultHandler faults = environment.faults();
         shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), faults);
         metadata = ShardGroup.start("metadata", 1, faults);
+        standby = ShardGroup.start("standby", 1, faults);
         progress = new StuckShardDetector(shards.all(), environment.clock(), EventLoopShard::cpuNanos);
         io = new BoundedPool("io", config.get(ThreadKeys.NUM_DISK_THREADS), MAX_WAITING_IO, faults);
         workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, faults);
@@ -133,7 +136,8 @@ final class BrokerNode {
         security = new ConnectionSecurity(tls.listeners(),
                 NodeAuthentication.load(config, () -> images.get().access(), environment.clock()), handshakes,
                 new RefusalLog(shard(), environment.clock()));
-        network = new ClientNetwork(config, shards, environment.clock(), security,
+        network = new ClientNetwork(config, new ConnectionHosts(shards, standby.shard(0)),
+                environment.clock(), security,
                 budgets.of(StateKind.CONNECTIONS));
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
         logins = PeerLogins.of(config, NodeConfig.Role.BROKER);
@@ -238,8 +242,9 @@ final class BrokerNode {
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.reportCapacity(reporting::replicaCapacity);
         created.reportAsyncTopics(() -> images.asyncTopics(environment.clock().monotonicMs()));
-        StallMonitor monitor = new StallMonitor(environment, progress, logs, images, network.listeners());
+        StallMonitor monitor = new StallMonitor(environment, progress, logs, images, network);
         stalls = monitor;
+        monitor.watchShards(shard());
         created.reportStalls(monitor);
         created.balance(reporting.loadReporter());
         created.start();
@@ -370,7 +375,7 @@ final class BrokerNode {
         if (running != null)
             running.close();
         shard().execute(connections::close);
-        if (ShardGroup.closeTogether(List.of(metadata, shards), REST_MS))
+        if (ShardGroup.closeTogether(List.of(metadata, standby, shards), REST_MS))
             closeLogs();
         else
             LOG.warn(

@@ -1,6 +1,7 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.net.ClientListener;
+import io.tidemark.broker.net.ClientEviction;
+import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -10,6 +11,7 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.StalledTopic;
@@ -29,12 +31,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports the broker's stuck shards and stalled disks to the controllers, which decide whether another broker would do
- * better. If they replace it while a shard is stuck, it sends its clients away. Owned by the shard that applies the metadata.
+ * better. While a shard is stuck, the standby gets the new connections. If the broker is replaced meanwhile, it evicts
+ * its clients. Owned by the shard that applies the metadata.
  */
 final class StallMonitor implements StallSource {
     /** The most partitions in a report. Those that get another leader make room for the rest. */
     static final int MAX_REPORTED_PARTITIONS = 20_000;
 
+    private static final int CHECK_INTERVAL_MS = 250;
     private static final int MAX_DELAY_MS = 60_000;
     private static final int DELAY_HALF_LIFE_MS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
@@ -43,23 +47,30 @@ final class StallMonitor implements StallSource {
     private final StuckShardDetector shards;
     private final LogStore store;
     private final MetadataCache images;
-    private final List<ClientListener> listeners;
+    private final ClientNetwork network;
     private final DelayAllowance delays;
     private final DiskProbe probe;
     private final AtomicInteger undrained = new AtomicInteger();
-    private volatile boolean areClientsAway;
-    private volatile boolean areAsyncWritersAway;
+    /** The evictions whose changes of leaders some shard has yet to apply. */
+    private final AtomicInteger evictions = new AtomicInteger();
 
     StallMonitor(NodeEnvironment environment, StuckShardDetector shards, LogStore store, MetadataCache images,
-            List<ClientListener> listeners) {
+            ClientNetwork network) {
         this.clock = environment.clock();
         this.shards = shards;
         this.store = store;
         this.images = images;
-        this.listeners = listeners;
+        this.network = network;
         delays = new DelayAllowance(clock, MAX_DELAY_MS, DELAY_HALF_LIFE_MS);
         probe = new DiskProbe(environment.disk(), store.directories(), clock,
                 new BoundedPool("disk-probe", 1, 1, environment.faults()), delays::observe);
+    }
+
+    /** Checks the shards from now on. Heartbeats would not do, since they pause while no controller responds. */
+    void watchShards(Shard own) {
+        network.setAnyShardStuck(shards.check() > 0);
+        images.setReplacedWhileStuck(evictions.get() > 0);
+        own.schedule(CHECK_INTERVAL_MS, () -> watchShards(own));
     }
 
     @Override
@@ -123,11 +134,9 @@ final class StallMonitor implements StallSource {
             undrained.incrementAndGet();
             shards.whenDrained(undrained::decrementAndGet);
         }
-        if (areAsyncWritersAway || !(isFencing || takesLeadership(delta, _ -> true)))
-            return;
-        boolean keepsAsyncWriters = keepsAsyncTopics(delta);
-        if (!(areClientsAway && keepsAsyncWriters) && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
-            sendClientsAway(keepsAsyncWriters);
+        if ((isFencing || takesLeadership(delta, _ -> true))
+                && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
+            evictClients(keepsAsyncTopics(delta));
     }
 
     private boolean keepsAsyncTopics(ClusterDelta delta) {
@@ -148,19 +157,15 @@ final class StallMonitor implements StallSource {
                         .anyMatch(each -> leads(topic.before(each)) && !leads(topic.after(each))));
     }
 
-    /** A client that waits for a response would look for the new leaders only after its timeout. */
-    private void sendClientsAway(boolean keepsAsyncWriters) {
-        LOG.warn("Closing {}, since other brokers have taken over",
-                keepsAsyncWriters
-                        ? "connections, except those of writers with acks 0 or 1 or an old client"
-                        : "all connections until the shards continue");
-        areClientsAway = true;
-        areAsyncWritersAway = !keepsAsyncWriters;
-        listeners.forEach(each -> each.suspend(shards::isStuck, keepsAsyncWriters));
-        shards.whenDrained(() -> {
-            listeners.forEach(ClientListener::resume);
-            areClientsAway = false;
-            areAsyncWritersAway = false;
-        });
+    private void evictClients(boolean keepsAsyncWriters) {
+        if (!images.isReplacedWhileStuck())
+            LOG.warn("Closing {}, since other brokers have taken over", keepsAsyncWriters
+                    ? "connections, except those of writers with acks 0 or 1 or an old client"
+                    : "all connections");
+        images.setReplacedWhileStuck(true);
+        network.setAnyShardStuck(true);
+        network.evict(new ClientEviction(shards::isStuck, keepsAsyncWriters));
+        evictions.incrementAndGet();
+        shards.whenDrained(evictions::decrementAndGet);
     }
 }

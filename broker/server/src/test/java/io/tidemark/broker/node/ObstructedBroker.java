@@ -8,6 +8,7 @@ import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.Waits;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
@@ -103,7 +104,7 @@ final class ObstructedBroker implements AutoCloseable {
         ConnectionSecurity security = new ConnectionSecurity(tls.listeners(),
                 NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
                 io, new RefusalLog(shards.shard(0), environment.clock()));
-        network = new ClientNetwork(config, shards, environment.clock(), security,
+        network = new ClientNetwork(config, new ConnectionHosts(shards), environment.clock(), security,
                 budgets.of(StateKind.CONNECTIONS));
         network.bind(shards);
         services = new BrokerServices(

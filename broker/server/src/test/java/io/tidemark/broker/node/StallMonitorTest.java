@@ -3,18 +3,28 @@ package io.tidemark.broker.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.cluster.LogLevels;
+import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.ClientNetwork;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
+import io.tidemark.broker.net.security.ConnectionSecurity;
+import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.tls.NodeTls;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
+import io.tidemark.sim.SimulatedScheduler;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -33,11 +43,12 @@ class StallMonitorTest {
     private final ShardGroup shards = ShardGroup.start(1, faults);
     private final SimulatedClock clock = new SimulatedClock();
     private final StuckShardDetector detector = new StuckShardDetector(shards.all(), clock, _ -> 0);
-    private final MetadataCache images = new MetadataCache(
-            NodeConfigs.of("process.roles=broker", "node.id=" + SELF,
-                    "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
-                    "controller.listener.names=CONTROLLER"),
-            null);
+    private final NodeConfig config = NodeConfigs.of("process.roles=broker", "node.id=" + SELF,
+            "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
+            "controller.listener.names=CONTROLLER");
+    private final MetadataCache images = new MetadataCache(config, null);
+    private final ConnectionHosts hosts = new ConnectionHosts(shards);
+    private final Shard idleTimers = new SimulatedScheduler(1).process("broker").shard("metadata");
     private final Semaphore mayContinue = new Semaphore(0);
     private StallMonitor monitor;
 
@@ -47,7 +58,12 @@ class StallMonitorTest {
         monitor = new StallMonitor(
                 new NodeEnvironment(disk, clock, new SeededRandomness(1), faults, LogLevels.NONE, "1.0",
                         new StopRequest()),
-                detector, EmptyLogStores.open(disk, clock, Path.of("/data")), images, List.of());
+                detector, EmptyLogStores.open(disk, clock, Path.of("/data")), images,
+                new ClientNetwork(config, hosts, clock,
+                        new ConnectionSecurity(NodeTls.load(config),
+                                NodeAuthentication.load(config, () -> images.get().access(), clock),
+                                Runnable::run, new RefusalLog(idleTimers, clock)),
+                        MemoryBudget.unlimited()));
         apply(Events.registered(SELF, EPOCH));
         apply(Events.unfenced(SELF, EPOCH));
         Semaphore blocked = new Semaphore(0);
@@ -77,11 +93,35 @@ class StallMonitorTest {
         apply(Events.fenced(SELF, EPOCH));
         assertThat(monitor.report()).isNull();
 
+        continueAndDrain();
+        assertThat(reportedStuckMs()).isZero();
+    }
+
+    @Test
+    void connectionsAvoidTheShardsWithoutAnyHeartbeatAndRequestsOnlyAfterAReplacement()
+            throws InterruptedException {
+        monitor.watchShards(idleTimers);
+        assertThat(hosts.isAnyShardStuck()).isFalse();
+        clock.advanceMs(2_000);
+        monitor.watchShards(idleTimers);
+        assertThat(hosts.isAnyShardStuck()).isTrue();
+        assertThat(images.isReplacedWhileStuck()).isFalse();
+
+        apply(Events.fenced(SELF, EPOCH));
+        monitor.watchShards(idleTimers);
+        assertThat(images.isReplacedWhileStuck()).isTrue();
+
+        continueAndDrain();
+        monitor.watchShards(idleTimers);
+        assertThat(hosts.isAnyShardStuck()).isFalse();
+        assertThat(images.isReplacedWhileStuck()).isFalse();
+    }
+
+    private void continueAndDrain() throws InterruptedException {
         Semaphore drained = new Semaphore(0);
         detector.whenDrained(drained::release);
         mayContinue.release();
         drained.acquire();
-        assertThat(reportedStuckMs()).isZero();
     }
 
     private long reportedStuckMs() {

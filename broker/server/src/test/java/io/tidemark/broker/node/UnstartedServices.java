@@ -3,6 +3,7 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.ClientNetwork;
+import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
@@ -52,7 +53,8 @@ final class UnstartedServices {
                         }, BrokerTls.load(config, null),
                         security.authentication(),
                         LinkSecurity.NONE, MemoryBudgets.unlimited(), BrokerPlugins.NONE, Optional::empty),
-                (_, _, _) -> {}, new ClientNetwork(config, shards, environment.clock(), security,
+                (_, _, _) -> {},
+                new ClientNetwork(config, new ConnectionHosts(shards), environment.clock(), security,
                         MemoryBudgets.unlimited().of(StateKind.CONNECTIONS)),
                 () -> false, new BrokerService() {});
     }

@@ -164,20 +164,19 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             boolean hasSession = request.version() >= FIRST_WITH_SESSIONS;
             int epoch = hasSession ? body.sessionEpoch() : FetchMetadata.FINAL_EPOCH;
             if (body.isolationLevel() != READ_UNCOMMITTED && body.isolationLevel() != READ_COMMITTED)
-                refuse();
+                refuse(Errors.INVALID_REQUEST);
             else if (epoch == FetchMetadata.INITIAL_EPOCH || epoch == FetchMetadata.FINAL_EPOCH)
                 beginFull(epoch == FetchMetadata.INITIAL_EPOCH);
             else
                 resume(epoch);
         }
 
-        /** Responds to an unknown isolation level. */
-        private void refuse() {
+        private void refuse(Errors error) {
             List<FetchSession.SessionResult> answers = new ArrayList<>();
             for (FetchTopic topic : body.topics()) {
                 for (FetchPartition each : topic.partitions())
                     answers.add(FetchSession.SessionResult.failed(
-                            key(topic.topicId(), topic.topic(), each.partition()), Errors.INVALID_REQUEST));
+                            key(topic.topicId(), topic.topic(), each.partition()), error));
             }
             respond(FetchMetadata.INVALID_SESSION_ID, answers);
         }
@@ -187,6 +186,10 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                 fetches.end(body.sessionId());
             FetchSession started = factory.create(request.connection().shard());
             putAll(started);
+            if (isMisdirected(started)) {
+                refuse(Errors.NOT_LEADER_OR_FOLLOWER);
+                return;
+            }
             if (!fitsBudget(started)) {
                 poll = request.connection().shard().schedule(Math.clamp(body.maxWaitMs(), 0, POLL_MS),
                         () -> readsOverBudget.acquire(request.connection().shard(), this::readOnce));
@@ -199,6 +202,11 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             fetch(started,
                     registeredSession == null ? FetchMetadata.INVALID_SESSION_ID : registeredSession.id(),
                     body.maxWaitMs());
+        }
+
+        /** Such a fetch fails as a whole, since its other partitions could hold up the response. */
+        private boolean isMisdirected(FetchSession wanted) {
+            return images.isReplacedWhileStuck() && wanted.hasHandedOverPartition();
         }
 
         /** Followers are never refused: their state is limited by the replicas. */
@@ -243,7 +251,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             if (existing.session().isEmpty()) {
                 fetches.end(existing.id());
                 complete(new FetchResponseData());
-            } else if (fitsBudget(existing.session()))
+            } else if (fitsBudget(existing.session()) && !isMisdirected(existing.session()))
                 fetch(existing.session(), existing.id(), body.maxWaitMs());
             else {
                 fetches.end(existing.id());

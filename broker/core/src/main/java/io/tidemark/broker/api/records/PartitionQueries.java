@@ -56,12 +56,18 @@ final class PartitionQueries<Q, A> {
      */
     <T> void run(ReplicaHost replicas, Operation<Q, T> operation, Function<Errors, T> failed,
             BiConsumer<A, T> fill, Runnable done) {
+        // The other partitions could hold up the response, so they fail too.
+        boolean isMisdirected = entries.stream().map(Entry::partition).anyMatch(replicas::isHandedOver);
         Map<ShardReplicas, List<PendingQuery<Q, T>>> byShard = new HashMap<>();
         FanOut.<Entry<Q, A>, T>run(entries,
-                (each, callback) -> byShard
-                        .computeIfAbsent(replicas.of(each.partition().topicPartition()),
+                (each, callback) -> {
+                    if (isMisdirected)
+                        callback.accept(failed.apply(Errors.NOT_LEADER_OR_FOLLOWER));
+                    else
+                        byShard.computeIfAbsent(replicas.of(each.partition().topicPartition()),
                                 _ -> new ArrayList<>())
-                        .add(new PendingQuery<>(each.partition(), each.query(), callback)),
+                                .add(new PendingQuery<>(each.partition(), each.query(), callback));
+                },
                 results -> {
                     for (int i = 0; i < results.size(); i++)
                         fill.accept(entries.get(i).response(), results.get(i));

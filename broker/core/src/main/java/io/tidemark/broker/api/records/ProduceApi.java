@@ -5,8 +5,8 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.BrokerRetention;
+import io.tidemark.broker.net.ClientEviction;
 import io.tidemark.broker.net.Responder;
-import io.tidemark.broker.net.admission.AcceptedChannels;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchFrame;
@@ -96,9 +96,13 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         if (request.body().acks() != ProduceRequest.ALL || state.isOfOldProducer())
-            request.connection().attribute(AcceptedChannels.ASYNC_WRITER).set(true);
+            request.connection().attribute(ClientEviction.ASYNC_WRITER).set(true);
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
         for (PartitionAppend append : state.openAppends()) {
+            if (images.isHandedOver(append.openTarget())) {
+                append.refuse(Errors.NOT_LEADER_OR_FOLLOWER, null);
+                continue;
+            }
             if (risksDuplicate(append, request.body()))
                 request.connection().markAsNonIdempotent();
             ReplicaMigration migration = replicas.migrations().of(append.openTarget());

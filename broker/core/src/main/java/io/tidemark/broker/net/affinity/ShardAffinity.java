@@ -63,6 +63,11 @@ public final class ShardAffinity {
         return isAdmitted ? target : null;
     }
 
+    /** Ignores the votes until {@link #onMoved}, for a connection that has yet to reach its first host. */
+    public void stayUntilMoved() {
+        stayUntilMs = Long.MAX_VALUE;
+    }
+
     public void onMoved(EventLoopShard newHost) {
         stayUntilMs = clock.monotonicMs() + (policy.isOverloaded(host, newHost)
                 ? Backoff.doubledMs(FIRST_RETREAT_MS, MAX_RETREAT_MS, retreats++) : MIN_STAY_MS);

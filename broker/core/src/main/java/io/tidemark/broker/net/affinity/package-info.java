@@ -1,6 +1,6 @@
 /**
  * Moves a connection to the shard that owns most of the partitions which it uses, so that its requests stay on one
- * thread.
+ * thread. {@link io.tidemark.broker.net.affinity.ConnectionHosts} chooses where it begins.
  *
  * <pre>
  *   Produce, Fetch -> {@link io.tidemark.broker.net.affinity.ShardAffinity}: which shard? -> {@link io.tidemark.broker.net.affinity.MovePolicy}: has it time? -> {@link io.tidemark.broker.net.affinity.ConnectionShard}

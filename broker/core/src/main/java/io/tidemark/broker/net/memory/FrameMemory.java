@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The memory for the frames of all connections ({@code queued.max.request.bytes}), in lanes. Safe on any thread. */
 public final class FrameMemory {
@@ -16,17 +17,29 @@ public final class FrameMemory {
     /** The user of all frames that arrive slowly. They keep their memory for seconds, so they get only one share. */
     public static final String SLOW_SENDERS = "slow senders";
 
-    private record ShardLanes(MemoryLane smallWrites, MemoryLane largeWrites, MemoryLane others) {}
+    /** The standby's memory comes on top, since it is used only while a shard is stuck and cannot free its own. */
+    private static final int STANDBY_ONE_IN = 16;
+
+    private record ShardLanes(MemoryLane smallWrites, MemoryLane largeWrites, MemoryLane others) {
+        static ShardLanes of(Shard shard, long part) {
+            return new ShardLanes(new MemoryLane(shard, part / 8), new MemoryLane(shard, part / 2),
+                    new MemoryLane(shard, part / 8));
+        }
+    }
 
     private final Map<Shard, ShardLanes> lanes = new HashMap<>();
     private final MemoryLane oversized;
 
-    /** Gives half of the bytes to large writes, a quarter to oversized frames, and an eighth to each other lane. */
     public FrameMemory(long bytes, List<? extends Shard> shards) {
-        long part = bytes / shards.size();
+        this(bytes, shards, null);
+    }
+
+    /** Gives half of the bytes to large writes, a quarter to oversized frames, and an eighth to each other lane. */
+    public FrameMemory(long bytes, List<? extends Shard> shards, @Nullable Shard standby) {
         for (Shard each : shards)
-            lanes.put(each, new ShardLanes(new MemoryLane(each, part / 8), new MemoryLane(each, part / 2),
-                    new MemoryLane(each, part / 8)));
+            lanes.put(each, ShardLanes.of(each, bytes / shards.size()));
+        if (standby != null)
+            lanes.put(standby, ShardLanes.of(standby, bytes / STANDBY_ONE_IN));
         oversized = new MemoryLane(shards.getFirst(), bytes / 4);
     }
 

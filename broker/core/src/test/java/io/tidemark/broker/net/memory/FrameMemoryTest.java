@@ -43,6 +43,17 @@ class FrameMemoryTest {
     }
 
     @Test
+    void standbyHasASmallPartOfItsOwn() {
+        FrameMemory withStandby = new FrameMemory(64 * MIB, List.of(process.shard("stuck")), shard);
+        for (int i = 0; i < 100; i++) {
+            String user = "user " + i;
+            shard.run(() -> withStandby.reserve(shard, shard, user, MIB, true, () -> {}));
+        }
+        scheduler.runForMs(1, 10_000);
+        assertThat(withStandby.usedBytes()).isEqualTo(2 * MIB);
+    }
+
+    @Test
     void fullLaneDelaysNeitherSmallWritesNorOtherRequests() {
         for (int i = 0; i < 100; i++)
             write("user " + i, 1, MIB);

@@ -35,6 +35,11 @@ final class SessionPartitions {
             else
                 readable.put(each, found);
         }
+        // The other partitions could hold up the response, so they fail too.
+        if (readable.values().stream().anyMatch(partitions::isHandedOver)) {
+            readable.keySet().forEach(each -> errors.put(each, Errors.NOT_LEADER_OR_FOLLOWER));
+            readable.clear();
+        }
     }
 
     /** Removes a partition that the client has forgotten. */

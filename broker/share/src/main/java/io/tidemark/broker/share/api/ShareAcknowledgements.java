@@ -37,6 +37,10 @@ record ShareAcknowledgements(SharePartitions partitions) {
                     : requested.error());
             return;
         }
+        if (partitions.isHandedOver(found)) {
+            callback.accept(Errors.NOT_LEADER_OR_FOLLOWER);
+            return;
+        }
         ShardSharePartitions on = partitions.of(found);
         on.shard().dispatch(
                 () -> on.acknowledge(requested.partition().groupId(), session, found, requested.all(),

@@ -68,6 +68,11 @@ public final class SharePartitions {
         return images.get().topics().partition(id.topicId(), id.partition());
     }
 
+    /** As {@link ReplicaHost#isHandedOver}. */
+    public boolean isHandedOver(TopicIdPartition partition) {
+        return host.isHandedOver(partition);
+    }
+
     /** Returns the share partitions of the shard that owns a partition. */
     public ShardSharePartitions of(TopicIdPartition partition) {
         ShardSharePartitions found = byShard.get(host.of(partition.topicPartition()));

@@ -496,4 +496,16 @@ class ShareFetchApiTest {
                         .setShareSessionEpoch(1));
         assertThat(acknowledged.errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
     }
+
+    @Test
+    void aStuckBrokerRefusesThePartitionsThatItHasLost() throws Exception {
+        broker.reassign(id, List.of(TestBroker.OTHER, TestBroker.SELF));
+        broker.blockShard();
+        try (RawClient late = broker.connect()) {
+            late.send(broker.frame(ApiKeys.SHARE_FETCH, VERSION, request("m", 0)));
+            ShareFetchResponseData fetched = broker.receive(late, ApiKeys.SHARE_FETCH, VERSION);
+            assertThat(fetched.responses().iterator().next().partitions().getFirst().errorCode())
+                    .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
+        }
+    }
 }

@@ -59,6 +59,10 @@ public final class MarkerAppends {
             callback.accept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
             return;
         }
+        if (replicas.isHandedOver(target)) {
+            callback.accept(Errors.NOT_LEADER_OR_FOLLOWER);
+            return;
+        }
         ShardReplicas replica = replicas.of(partition);
         replica.shard().dispatch(() -> append(replica, target, end, callback),
                 () -> callback.accept(Errors.REQUEST_TIMED_OUT));

@@ -19,6 +19,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies transactional writes to all partitions of this broker, over its shards. Thread-safe. */
 public final class TransactionVerifier implements TransactionVerification {
@@ -42,11 +43,20 @@ public final class TransactionVerifier implements TransactionVerification {
     }
 
     private ShardReplicas.PartitionLookup find(ShardReplicas on, TopicPartition partition) {
-        TopicImage topic = images.get().topics().topic(partition.topic());
-        TopicIdPartition id = topic == null ? null : new TopicIdPartition(topic.id(), partition);
+        TopicIdPartition id = idOf(partition);
         return id == null || images.redirectIfIsolated(id) || !interrupted.end(on, partition)
                 ? new ShardReplicas.PartitionLookup.Unavailable(Errors.NOT_LEADER_OR_FOLLOWER)
                 : on.find(id);
+    }
+
+    private @Nullable TopicIdPartition idOf(TopicPartition partition) {
+        TopicImage topic = images.get().topics().topic(partition.topic());
+        return topic == null ? null : new TopicIdPartition(topic.id(), partition);
+    }
+
+    private boolean isHandedOver(TopicPartition partition) {
+        TopicIdPartition id = images.isReplacedWhileStuck() ? idOf(partition) : null;
+        return id != null && images.isHandedOver(id);
     }
 
     public InterruptedTransactions interrupted() {
@@ -64,6 +74,10 @@ public final class TransactionVerifier implements TransactionVerification {
     @Override
     public void addOrVerify(TopicPartition partition, TransactionalProducer producer, boolean isAdded,
             Consumer<Errors> callback) {
+        if (isHandedOver(partition)) {
+            callback.accept(Errors.NOT_LEADER_OR_FOLLOWER);
+            return;
+        }
         ShardTransactionVerifier verifier = of(partition);
         boolean isVerified = isAdded || isVerifying();
         ShardTransactionVerifier.PendingWrite request = new ShardTransactionVerifier.PendingWrite(producer,

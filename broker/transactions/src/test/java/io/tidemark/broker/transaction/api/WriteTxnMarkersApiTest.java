@@ -16,11 +16,14 @@ import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.broker.transactional.TransactionalProducer;
 import io.tidemark.common.access.AccessRight;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
@@ -190,5 +193,18 @@ class WriteTxnMarkersApiTest {
     private static ApiRequest<WriteTxnMarkersRequestData> sentBy(String clientId) {
         return new ApiRequest<>(SimulatedClient.connection(), new RequestHeaderData().setClientId(clientId),
                 new WriteTxnMarkersRequestData());
+    }
+
+    @Test
+    void aStuckBrokerRefusesWhatConcernsThePartitionsThatItHasLost() throws Exception {
+        broker.reassign(id, List.of(TestBroker.OTHER, TestBroker.SELF));
+        broker.blockShard();
+        assertThat(end(0, COORDINATOR_EPOCH, 0)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+
+        CompletableFuture<Errors> verified = new CompletableFuture<>();
+        transactions.verifier().addOrVerify(new TopicPartition("t", 0),
+                new TransactionalProducer(TestTransactionCoordinator.ID, PRODUCER, (short) 0), false,
+                verified::complete);
+        assertThat(verified).isCompletedWithValue(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 }

@@ -1,0 +1,166 @@
+package io.tidemark.broker.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.net.TestNetwork.ReceivedRequest;
+import io.tidemark.common.port.SystemClock;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Checks what happens to the connections of a listener while its only shard is stuck. */
+@Timeout(30)
+class StandbyTest {
+    private static final NetLimits LIMITS = new NetLimits(1 << 20, 16 << 20, 600_000, 600_000, 30_000);
+
+    private final Semaphore mayContinue = new Semaphore(0);
+    private TestNetwork network;
+    private int requests;
+
+    @BeforeEach
+    void start() throws IOException {
+        network = new TestNetwork(LIMITS, Integer.MAX_VALUE, 1, SystemClock.INSTANCE);
+    }
+
+    @AfterEach
+    void stop() {
+        mayContinue.release();
+        network.close();
+    }
+
+    private void blockShard() {
+        Semaphore blocked = new Semaphore(0);
+        network.shard(0).execute(() -> {
+            blocked.release();
+            mayContinue.acquireUninterruptibly();
+        });
+        blocked.acquireUninterruptibly();
+    }
+
+    private ReceivedRequest send(RawClient client) throws Exception {
+        client.send(RawClient.frame(ApiKeys.METADATA, (short) 1, requests, new MetadataRequestData()));
+        return network.request(requests++);
+    }
+
+    private void answer(ReceivedRequest request, RawClient client) throws IOException {
+        request.responder().respond(new MetadataResponseData());
+        assertThat(client.receive().getInt()).isEqualTo(request.request().header().correlationId());
+    }
+
+    private ClientConnection exchange(RawClient client) throws Exception {
+        ReceivedRequest request = send(client);
+        answer(request, client);
+        return request.connection();
+    }
+
+    private void evict(boolean keepsAsyncWriters) {
+        network.evict(new ClientEviction(_ -> true, keepsAsyncWriters));
+    }
+
+    @Test
+    void newConnectionIsServedAndGoesToTheShardAfterwardsWithItsPendingRequest() throws Exception {
+        blockShard();
+        network.divert();
+        try (RawClient client = network.client()) {
+            ClientConnection connection = exchange(client);
+            assertThat(connection.shard().host()).isEqualTo(network.hosts.standby());
+            ReceivedRequest pending = send(client);
+
+            mayContinue.release();
+            network.hosts.setAnyShardStuck(false);
+            Waits.until("it is on the shard", () -> connection.shard().host().equals(network.shard(0)));
+            answer(pending, client);
+            exchange(client);
+        }
+    }
+
+    @Test
+    void connectionThatWaitsForTheStuckShardIsTakenOnlyOnce() throws Exception {
+        blockShard();
+        int tasks = network.pendingTasks(0);
+        try (RawClient client = network.client()) {
+            Waits.until("it is offered to the shard", () -> network.pendingTasks(0) > tasks);
+            network.divert();
+            exchange(client);
+
+            mayContinue.release();
+            CompletableFuture.runAsync(() -> {}, network.shard(0)).join();
+            exchange(client);
+            assertThat(network.counters.accepted()).isOne();
+        }
+    }
+
+    @Test
+    void connectionDoesNotFollowItsPartitionsToTheStuckShard() throws Exception {
+        blockShard();
+        network.divert();
+        network.sender = connection -> connection.uses(network.shard(0));
+        try (RawClient client = network.client()) {
+            for (int i = 0; i < 100; i++)
+                assertThat(exchange(client).shard().host()).isEqualTo(network.hosts.standby());
+        }
+    }
+
+    @Test
+    void asyncWritersOfTheStuckShardCanBeEvictedLaterThanItsOtherClients() throws Exception {
+        try (RawClient writer = network.client(); RawClient other = network.client()) {
+            exchange(writer).attribute(ClientEviction.ASYNC_WRITER).set(true);
+            exchange(other);
+            blockShard();
+            evict(true);
+            assertThat(other.isClosed()).isTrue();
+            mayContinue.release();
+            exchange(writer);
+
+            blockShard();
+            evict(false);
+            assertThat(writer.isClosed()).isTrue();
+        }
+    }
+
+    @Test
+    void repeatedEvictionsGiveTheStuckShardNoFurtherTasks() throws Exception {
+        try (RawClient client = network.client()) {
+            exchange(client);
+            blockShard();
+            evict(false);
+            int tasks = network.pendingTasks(0);
+            evict(false);
+            assertThat(network.pendingTasks(0)).isEqualTo(tasks);
+        }
+    }
+
+    @Test
+    void onlyWaitingClientsOfTheStandbyAreEvicted() throws Exception {
+        blockShard();
+        network.divert();
+        try (RawClient idle = network.client(); RawClient waiting = network.client()) {
+            exchange(idle);
+            send(waiting);
+            evict(false);
+            assertThat(waiting.isClosed()).isTrue();
+            exchange(idle);
+        }
+    }
+
+    @Test
+    void clientThatHasResetItsConnectionDuringTheStallIsNoError() throws Exception {
+        try (Socket gone = new Socket(InetAddress.getLoopbackAddress(), network.port())) {
+            Waits.until("it is connected", () -> network.connectionCount() == 1);
+            blockShard();
+            gone.setSoLinger(true, 0);
+        }
+        evict(false);
+        mayContinue.release();
+        Waits.until("it is closed", () -> network.connectionCount() == 0);
+    }
+}

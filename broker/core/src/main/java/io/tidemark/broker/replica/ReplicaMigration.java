@@ -2,6 +2,7 @@ package io.tidemark.broker.replica;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * Takes one replica from one shard to another, without failing or reordering a write.
  *
  * <ol>
- *   <li>From its creation on, new writes are deferred. Each shard runs one task, so all earlier ones are at the source.
+ *   <li>From its creation on, new writes are deferred. Each thread that routes writes runs one task, so all earlier ones
+ *       are at the source.
  *   <li>The source waits until it has answered those, and detaches the replica.
  *   <li>The target changes the placement, attaches the replica, and runs the deferred writes.
  * </ol>
@@ -77,9 +79,9 @@ public final class ReplicaMigration {
         return phase.get() == Phase.DEPARTED ? target : source;
     }
 
-    void begin(List<ShardReplicas> shards) {
-        Countdown routing = new Countdown(shards.size(), () -> source.shard().execute(this::drain));
-        shards.forEach(each -> each.shard().execute(routing::countDown));
+    void begin(List<Shard> routers) {
+        Countdown routing = new Countdown(routers.size(), () -> source.shard().execute(this::drain));
+        routers.forEach(each -> each.execute(routing::countDown));
     }
 
     /** Decides the outcome at once: the caller's next task for the shard of the placement finds the replica there. */

@@ -2,6 +2,8 @@ package io.tidemark.broker.replica;
 
 import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -16,6 +18,8 @@ public final class ReplicaMigrations {
     private final ShardPlacement placement;
     private final List<ShardReplicas> shards;
     private final Clock clock;
+    /** The threads that route clients' writes. */
+    private final List<Shard> routers = new ArrayList<>();
     private final AtomicLong count = new AtomicLong();
     private volatile @Nullable ReplicaMigration latest;
 
@@ -23,6 +27,12 @@ public final class ReplicaMigrations {
         this.placement = placement;
         this.shards = shards;
         this.clock = clock;
+        shards.forEach(each -> routers.add(each.shard()));
+    }
+
+    /** Adds a thread that routes writes although it has no replicas. Called before the first migration. */
+    public void addRouter(Shard router) {
+        routers.add(router);
     }
 
     /** Tries to take a replica to the shard with this index, unless another migration is running. */
@@ -37,7 +47,7 @@ public final class ReplicaMigrations {
                         count.incrementAndGet();
                 }, clock);
         latest = migration;
-        migration.begin(shards);
+        migration.begin(routers);
     }
 
     /** Called before metadata is applied, which must reach each replica in its order and without delay. */

@@ -236,6 +236,19 @@ class PlacementUpdatesTest {
         assertThat(host.migrations().of(new TopicIdPartition(FIRST, ORDERS))).isNull();
     }
 
+    @Test
+    void aMigrationWaitsForTheWritesThatAnotherRouterMayHold() {
+        int source = createWithARecord();
+        SimulatedProcess standby = scheduler.process("standby");
+        host.migrations().addRouter(standby.shard("standby"));
+        standby.pause();
+        assertThat(migrateWithAWrite(100)).isEmpty();
+
+        standby.resume();
+        scheduler.runForMs(100, 100_000);
+        assertThat(shardServing(FIRST)).isEqualTo((source + 1) % SHARDS);
+    }
+
     private int createWithARecord() {
         create(FIRST);
         append(ORDERS);

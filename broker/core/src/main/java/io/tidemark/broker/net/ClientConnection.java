@@ -73,6 +73,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private final ConnectionActivity activity;
     private final ClientIdentity identity;
     private volatile Phase phase = Phase.OPEN;
+    private volatile boolean isEvicted;
     private Flow flow = Flow.READING;
     private boolean isResumeScheduled;
     /** The number of {@link #hold holds} that have not ended. */
@@ -390,7 +391,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
 
     /** Whether no response can reach the client any more. Safe on any thread. */
     public boolean isDisconnected() {
-        return isSocketClosed() || drain.hasPeerClosed();
+        return isSocketClosed() || isEvicted || drain.hasPeerClosed();
+    }
+
+    /** Whether a {@link ClientEviction} has sent the client away. Safe on any thread. */
+    boolean isEvicted() {
+        return isEvicted;
+    }
+
+    void markAsEvicted() {
+        isEvicted = true;
     }
 
     private boolean isSocketClosed() {

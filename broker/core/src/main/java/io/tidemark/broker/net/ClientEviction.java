@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends the connections that may wait for a stuck shard, without its help. Their clients then look for the new leaders, which
- * they would otherwise do only after their timeouts.
+ * they would otherwise do only after their timeouts. Only the output is shut down, since the socket may hold records with
+ * acks=0, which no client sends again.
  *
  * @param isStuck is asked on the calling thread
  * @param keepsAsyncWriters whether the connections with {@link #ASYNC_WRITER} stay open
@@ -26,37 +27,41 @@ public record ClientEviction(Predicate<EventLoopShard> isStuck, boolean keepsAsy
     /** Set on a writer with acks 0 or 1, or with an old client. Such clients often do not send a record again. */
     public static final AttributeKey<Boolean> ASYNC_WRITER = AttributeKey.valueOf("asyncWriter");
 
-    /** Keeps further evictions from filling the queue of the stuck shard. */
-    private static final AttributeKey<Boolean> EVICTED = AttributeKey.valueOf("evicted");
+    /** How long the rest of an evicted connection may be read, if its client does not close it. */
+    static final int MAX_DRAIN_MS = 30_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(ClientEviction.class);
 
     void apply(Channel channel, ConnectionHosts hosts) {
-        if (keepsAsyncWriters && channel.hasAttr(ASYNC_WRITER))
+        ClientConnection connection = channel.pipeline().get(ClientConnection.class);
+        if (connection == null || connection.isEvicted() || isKept(channel))
             return;
         EventLoopShard host = hosts.of(channel.eventLoop());
-        if (hosts.isStandby(host)) {
-            closeIfWaiting(channel);
+        if (isStuck.test(host)) {
+            evict(connection, channel);
             return;
         }
-        if (channel.attr(EVICTED).getAndSet(true) != null)
-            return;
-        if (isStuck.test(host))
-            shutDownOutput(channel);
-        ConnectionShard.close(channel);
-    }
-
-    /** Some clients exit if they lose the connection over which they bootstrap. */
-    private static void closeIfWaiting(Channel channel) {
-        ClientConnection connection = channel.pipeline().get(ClientConnection.class);
-        if (connection == null)
-            return;
         connection.shard().dispatch(() -> {
-            if (connection.hasPendingRequests())
-                ConnectionShard.close(channel);
+            // Some clients exit if they lose the connection over which they bootstrap.
+            if (!isKept(channel) && (!hosts.isStandby(host) || connection.hasPendingRequests()))
+                evict(connection, channel);
         }, () -> {});
     }
 
-    /** Sends the client the end of the stream. The descriptor stays valid until the shard continues and closes it. */
+    private boolean isKept(Channel channel) {
+        return keepsAsyncWriters && channel.hasAttr(ASYNC_WRITER);
+    }
+
+    /** On the connection's shard, or while that is stuck: otherwise it could close the descriptor meanwhile. */
+    private static void evict(ClientConnection connection, Channel channel) {
+        connection.markAsEvicted();
+        shutDownOutput(channel);
+        connection.shard().dispatch(
+                () -> connection.shard().schedule(MAX_DRAIN_MS, () -> ConnectionShard.close(channel)),
+                () -> {});
+    }
+
+    /** Sends the client the end of the stream. */
     private static void shutDownOutput(Channel channel) {
         try {
             if (channel instanceof UnixChannel unix && unix.fd() instanceof Socket socket)

@@ -6,6 +6,7 @@ import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.wire.DecodedRequest;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +81,9 @@ final class RequestDispatch {
 
     /** Returns whether the request still uses its frame. */
     private boolean dispatch(DecodedRequest decoded, ReceivedFrame frame, long nowNanos) {
+        // The client has repeated its other requests elsewhere, perhaps long ago.
+        if (connection.isEvicted() && !isWrite(decoded))
+            return false;
         switch (decoded) {
             case DecodedRequest.Request request -> {
                 connection.activity().setClientId(request.header().clientId());
@@ -103,6 +107,11 @@ final class RequestDispatch {
                 refuse("API key " + unknown.apiKey() + " version " + unknown.version());
         }
         return false;
+    }
+
+    private static boolean isWrite(DecodedRequest decoded) {
+        return decoded instanceof DecodedRequest.Request request
+                && request.header().requestApiKey() == ApiKeys.PRODUCE.id;
     }
 
     private void refuse(String request) {

@@ -174,6 +174,18 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
         asyncWrites.record(partition.topicId(), nowMs);
     }
 
+    /**
+     * As {@link #reportAsyncWrite}, for a write that has yet to reach its partition's shard. That may be stuck, or get stuck
+     * in this write. Only a topic's first write has an effect.
+     */
+    public void announceAsyncWrite(TopicIdPartition partition, long nowMs) {
+        if (asyncWrites.covers(partition.topicId(), nowMs))
+            return;
+        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
+        if (known != null && known.leader() == node.nodeId() && known.replicas().size() > 1)
+            reportAsyncWrite(partition, nowMs);
+    }
+
     @Override
     public boolean survivesShortOutage(TopicIdPartition partition) {
         return keepsLeadershipOf(partition.topicId());

@@ -27,6 +27,11 @@ final class RecentAsyncWrites {
             lastOverflowMs = nowMs;
     }
 
+    /** Returns whether a topic is known to count. Unlike {@link #record} it writes no shared memory. */
+    boolean covers(Uuid topicId, long nowMs) {
+        return lastWriteMs.containsKey(topicId) || lastOverflowMs > nowMs - RETENTION_MS;
+    }
+
     /** Returns the present topics, and forgets the others. */
     AsyncTopics topics(long nowMs) {
         long expiredMs = nowMs - RETENTION_MS;

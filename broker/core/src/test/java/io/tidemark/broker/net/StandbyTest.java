@@ -9,8 +9,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +65,7 @@ class StandbyTest {
     }
 
     private void evict(boolean keepsAsyncWriters) {
-        network.evict(new ClientEviction(_ -> true, keepsAsyncWriters));
+        network.evict(new ClientEviction(network.shard(0)::equals, keepsAsyncWriters));
     }
 
     @Test
@@ -125,6 +127,23 @@ class StandbyTest {
             evict(false);
             assertThat(writer.isClosed()).isTrue();
         }
+    }
+
+    @Test
+    void onlyTheWritesInAnEvictedConnectionAreStillHandled() throws Exception {
+        try (RawClient client = network.client()) {
+            exchange(client);
+            blockShard();
+            client.send(RawClient.frame(ApiKeys.DELETE_TOPICS, (short) 1, 1, new DeleteTopicsRequestData()));
+            client.send(RawClient.frame(ApiKeys.PRODUCE, (short) 3, 2, new ProduceRequestData()));
+            evict(true);
+            assertThat(client.isClosed()).isTrue();
+        }
+        mayContinue.release();
+        Waits.until("it is closed", () -> network.ended.get() == 1);
+        assertThat(network.requests).extracting(each -> each.request().header().requestApiKey())
+                .containsExactly(ApiKeys.METADATA.id, ApiKeys.PRODUCE.id);
+        assertThat(network.requests.getLast().connection().isDisconnected()).isTrue();
     }
 
     @Test

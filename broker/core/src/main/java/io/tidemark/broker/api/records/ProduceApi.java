@@ -49,6 +49,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceResponseData> {
     private final MetadataCache images;
     private final ReplicaHost replicas;
+    private final Clock clock;
     private final Map<ShardReplicas, ParallelChecks> checks = new HashMap<>();
     private final Map<ShardReplicas, InDoubtWrites> inDoubt = new HashMap<>();
     private final ValidatedAppends validated;
@@ -60,6 +61,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             Peers peers) {
         this.images = images;
         this.replicas = replicas;
+        this.clock = clock;
         replicas.shards().forEach(each -> checks.put(each, new ParallelChecks(each.shard(), threads, clock)));
         replicas.shards()
                 .forEach(each -> inDoubt.put(each, new InDoubtWrites(each.shard(), clock, images, peers)));
@@ -96,7 +98,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         if (request.body().acks() != ProduceRequest.ALL || state.isOfOldProducer())
-            request.connection().attribute(ClientEviction.ASYNC_WRITER).set(true);
+            announceAsyncWrites(state);
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
         for (PartitionAppend append : state.openAppends()) {
             if (images.isHandedOver(append.openTarget())) {
@@ -111,6 +113,13 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
                         _ -> new ArrayList<>()).add(append);
         }
         byShard.forEach((on, writes) -> dispatch(on, writes, request));
+    }
+
+    private void announceAsyncWrites(ProduceRequestState state) {
+        state.connection().attribute(ClientEviction.ASYNC_WRITER).set(true);
+        long nowMs = clock.monotonicMs();
+        for (PartitionAppend each : state.openAppends())
+            images.announceAsyncWrite(each.openTarget(), nowMs);
     }
 
     /** Returns whether the batch waits for replication after its append, and a retry of it would not be recognized. */

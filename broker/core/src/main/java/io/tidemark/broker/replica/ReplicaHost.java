@@ -115,7 +115,7 @@ public final class ReplicaHost {
     public ReplicaHost(Dependencies dependencies) {
         this.dependencies = dependencies;
         brokerId = dependencies.node().nodeId();
-        queues = new LogQueues(dependencies.store());
+        queues = new LogQueues(dependencies.store(), dependencies.clock());
         preferred = new PreferredDirectories(dependencies.shards().size());
         moves = new BackgroundCopyThrottle(
                 dependencies.node().get(ReplicationKeys.NUM_REPLICA_ALTER_LOG_DIRS_THREADS)
@@ -226,6 +226,10 @@ public final class ReplicaHost {
     /** As {@link MetadataCache#isHandedOver}. */
     public boolean isHandedOver(TopicIdPartition partition) {
         return dependencies.cache().isHandedOver(partition);
+    }
+
+    public PendingOpenings pendingOpenings() {
+        return queues.pendingOpenings();
     }
 
     /** The replicas of each shard. */

@@ -45,15 +45,24 @@ final class ReplicaStorage {
         TopicPartition key = partition.topicPartition();
         LogDirectory preferredDirectory = preferred.take(key);
         var wanted = new LogStore.NewLog(key, partition.topicId(), preferredDirectory);
+        queues.pendingOpenings().begin(key);
         context.onIo(queues.openings().add(wanted, () -> {
             try {
-                PartitionLog log = store.create(key, partition.topicId(), preferredDirectory);
+                PartitionLog log = create(wanted);
                 LogDirectory directory = Objects.requireNonNull(store.directoryOf(key));
                 openedLogs.execute(() -> opened.accept(log, directory));
             } catch (LogOfflineException e) {
                 context.shard().execute(() -> failed.accept(e));
             }
         }));
+    }
+
+    private PartitionLog create(LogStore.NewLog wanted) {
+        try {
+            return store.create(wanted.partition(), wanted.topicId(), wanted.preferred());
+        } finally {
+            queues.pendingOpenings().end(wanted.partition());
+        }
     }
 
     /** Makes this shard the owner of a log that another shard has given up. */

@@ -51,6 +51,7 @@ class ShardReplicasTest {
     private final SimulatedDisk disk = new SimulatedDisk(1);
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final LogStore store = openLogs();
+    private final LogQueues queues = new LogQueues(store, scheduler.clock());
     private final ShardReplicas replicas = newReplicas();
 
     private LogStore openLogs() {
@@ -68,7 +69,7 @@ class ShardReplicasTest {
         ReplicaContext context = new ReplicaContext(SELF, shard, scheduler.clock(),
                 process.pool("io", 1, 10, IO_MS), faults, (_, _) -> {}, new OnlyBroker(), _ -> {},
                 ReplicationLimits.DEFAULT, new ReplicationThrottles(scheduler.clock(), 1, 1));
-        return new ShardReplicas(store, new LogQueues(store), context,
+        return new ShardReplicas(store, queues, context,
                 UnscrubbedPartitions.of(context, 300_000, null),
                 new BackgroundCopyThrottle(1, () -> Long.MAX_VALUE, 0), new PreferredDirectories(1));
     }
@@ -214,5 +215,14 @@ class ShardReplicasTest {
     @Test
     void stopWithoutLogsEndsAtOnce() {
         assertThat(stop()).isTrue();
+    }
+
+    @Test
+    void aLogCountsAsPendingUntilItIsOpen() {
+        assign(EARLIER);
+        assertThat(queues.pendingOpenings().partitions()).containsExactly(EARLIER.topicPartition());
+        passMs(10 * IO_MS);
+        assertThat(queues.pendingOpenings().partitions()).isEmpty();
+        assertThat(queues.pendingOpenings().stalledMs()).isZero();
     }
 }

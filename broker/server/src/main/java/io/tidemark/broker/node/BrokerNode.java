@@ -242,7 +242,8 @@ final class BrokerNode {
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.reportCapacity(reporting::replicaCapacity);
         created.reportAsyncTopics(() -> images.asyncTopics(environment.clock().monotonicMs()));
-        StallMonitor monitor = new StallMonitor(environment, progress, logs, images, network);
+        StallMonitor monitor = new StallMonitor(environment, progress, logs,
+                reporting.host().pendingOpenings(), images, network);
         stalls = monitor;
         monitor.watchShards(shard());
         created.reportStalls(monitor);

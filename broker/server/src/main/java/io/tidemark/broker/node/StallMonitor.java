@@ -3,6 +3,7 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.net.ClientEviction;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.PendingOpenings;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ final class StallMonitor implements StallSource {
     /** The most partitions in a report. Those that get another leader make room for the rest. */
     static final int MAX_REPORTED_PARTITIONS = 20_000;
 
+    /** Creating many logs at once may show no progress for seconds, even on a healthy disk. */
+    static final long MIN_OPENING_STALL_MS = 5_000;
+
     private static final int CHECK_INTERVAL_MS = 250;
     private static final int MAX_DELAY_MS = 60_000;
     private static final int DELAY_HALF_LIFE_MS = 5_000;
@@ -46,6 +51,7 @@ final class StallMonitor implements StallSource {
     private final Clock clock;
     private final StuckShardDetector shards;
     private final LogStore store;
+    private final PendingOpenings openings;
     private final MetadataCache images;
     private final ClientNetwork network;
     private final DelayAllowance delays;
@@ -54,11 +60,13 @@ final class StallMonitor implements StallSource {
     /** The evictions whose changes of leaders some shard has yet to apply. */
     private final AtomicInteger evictions = new AtomicInteger();
 
-    StallMonitor(NodeEnvironment environment, StuckShardDetector shards, LogStore store, MetadataCache images,
+    StallMonitor(NodeEnvironment environment, StuckShardDetector shards, LogStore store,
+            PendingOpenings openings, MetadataCache images,
             ClientNetwork network) {
         this.clock = environment.clock();
         this.shards = shards;
         this.store = store;
+        this.openings = openings;
         this.images = images;
         this.network = network;
         delays = new DelayAllowance(clock, MAX_DELAY_MS, DELAY_HALF_LIFE_MS);
@@ -80,29 +88,42 @@ final class StallMonitor implements StallSource {
         images.reportStuckShard(report.getStuckMs());
         if (undrained.get() > 0)
             return null;
-        addStalledDirectory(report);
+        addStalledDirectories(report);
+        addStalledOpenings(report);
         probe.lastBegunMs().ifPresent(ms -> report.setProbeAgeMs(clock.monotonicMs() - ms));
         return report.setRecentDelayMs(delays.recentDelayMs()).build();
     }
 
-    /** Adds the longest stall that affects any leaders, or else the longest one. */
-    private void addStalledDirectory(StallReport.Builder report) {
-        for (LogDirectory each : store.directories()) {
-            long stalledMs = each.failure() == null ? each.writes().stalledMs() : 0;
+    private void addStalledDirectories(StallReport.Builder report) {
+        for (LogDirectory directory : store.directories()) {
+            long stalledMs = directory.failure() == null ? directory.writes().stalledMs() : 0;
             delays.observe(stalledMs);
-            if (stalledMs < StuckShardDetector.MIN_STUCK_MS)
-                continue;
-            List<StalledTopic> led = leadersIn(each);
-            boolean isAlike = led.isEmpty() == (report.getTopicsCount() == 0);
-            if (isAlike ? stalledMs > report.getDiskStalledMs() : !led.isEmpty())
-                report.setDiskStalledMs(stalledMs).clearTopics().addAllTopics(led);
+            if (stalledMs >= StuckShardDetector.MIN_STUCK_MS)
+                keepWorst(report, stalledMs,
+                        store.partitions().stream()
+                                .filter(each -> directory.equals(store.directoryOf(each))));
         }
     }
 
-    private List<StalledTopic> leadersIn(LogDirectory directory) {
+    private void addStalledOpenings(StallReport.Builder report) {
+        long stalledMs = openings.stalledMs();
+        delays.observe(stalledMs);
+        if (stalledMs >= MIN_OPENING_STALL_MS)
+            keepWorst(report, stalledMs, openings.partitions());
+    }
+
+    /** A report has the longest stall that affects any leaders, or else the longest one. */
+    private void keepWorst(StallReport.Builder report, long stalledMs,
+            Stream<TopicPartition> partitions) {
+        List<StalledTopic> led = leadersAmong(partitions);
+        boolean isAlike = led.isEmpty() == (report.getTopicsCount() == 0);
+        if (isAlike ? stalledMs > report.getDiskStalledMs() : !led.isEmpty())
+            report.setDiskStalledMs(stalledMs).clearTopics().addAllTopics(led);
+    }
+
+    private List<StalledTopic> leadersAmong(Stream<TopicPartition> partitions) {
         Map<String, StalledTopic.Builder> topics = new TreeMap<>();
-        store.partitions().stream()
-                .filter(each -> directory.equals(store.directoryOf(each)) && couldHandOver(each))
+        partitions.filter(this::couldHandOver)
                 .limit(MAX_REPORTED_PARTITIONS)
                 .forEach(each -> topics
                         .computeIfAbsent(each.topic(), name -> StalledTopic.newBuilder().setName(name))

@@ -9,6 +9,7 @@ import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.PendingOpenings;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -20,6 +21,8 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.tls.NodeTls;
+import io.tidemark.controller.call.StallReport;
+import io.tidemark.controller.call.StalledTopic;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
@@ -29,6 +32,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +42,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class StallMonitorTest {
     private static final int SELF = 1;
+    private static final int OTHER = 2;
     private static final long EPOCH = 5;
 
     private final FailingFaultHandler faults = new FailingFaultHandler();
@@ -49,6 +55,7 @@ class StallMonitorTest {
     private final MetadataCache images = new MetadataCache(config, null);
     private final ConnectionHosts hosts = new ConnectionHosts(shards);
     private final Shard idleTimers = new SimulatedScheduler(1).process("broker").shard("metadata");
+    private final PendingOpenings openings = new PendingOpenings(clock);
     private final Semaphore mayContinue = new Semaphore(0);
     private StallMonitor monitor;
 
@@ -58,7 +65,7 @@ class StallMonitorTest {
         monitor = new StallMonitor(
                 new NodeEnvironment(disk, clock, new SeededRandomness(1), faults, LogLevels.NONE, "1.0",
                         new StopRequest()),
-                detector, EmptyLogStores.open(disk, clock, Path.of("/data")), images,
+                detector, EmptyLogStores.open(disk, clock, Path.of("/data")), openings, images,
                 new ClientNetwork(config, hosts, clock,
                         new ConnectionSecurity(NodeTls.load(config),
                                 NodeAuthentication.load(config, () -> images.get().access(), clock),
@@ -115,6 +122,34 @@ class StallMonitorTest {
         monitor.watchShards(idleTimers);
         assertThat(hosts.isAnyShardStuck()).isFalse();
         assertThat(images.isReplacedWhileStuck()).isFalse();
+    }
+
+    @Test
+    void leadersAreReportedWhileNoLogGetsOpened() throws InterruptedException {
+        continueAndDrain();
+        Uuid id = new Uuid(1, 1);
+        apply(Events.registered(OTHER, EPOCH + 1));
+        apply(Events.unfenced(OTHER, EPOCH + 1));
+        apply(Events.topic(id, "t"));
+        for (int i = 0; i < 3; i++) {
+            apply(Events.created(
+                    i < 2 ? Events.partition(id, i, SELF, OTHER) : Events.partition(id, i, OTHER, SELF)));
+            openings.begin(new TopicPartition("t", i));
+        }
+        clock.advanceMs(StallMonitor.MIN_OPENING_STALL_MS);
+        openings.end(new TopicPartition("t", 0));
+        assertThat(reportAfter(StallMonitor.MIN_OPENING_STALL_MS - 1).getDiskStalledMs()).isZero();
+
+        StallReport report = reportAfter(1);
+        assertThat(report.getDiskStalledMs()).isEqualTo(StallMonitor.MIN_OPENING_STALL_MS);
+        assertThat(report.getTopicsList())
+                .containsExactly(StalledTopic.newBuilder().setName("t").addPartitions(1).build());
+    }
+
+    private StallReport reportAfter(long ms) throws InterruptedException {
+        continueAndDrain();
+        clock.advanceMs(ms);
+        return Objects.requireNonNull(monitor.report());
     }
 
     private void continueAndDrain() throws InterruptedException {

@@ -118,8 +118,12 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     private void announceAsyncWrites(ProduceRequestState state) {
         state.connection().attribute(ClientEviction.ASYNC_WRITER).set(true);
         long nowMs = clock.monotonicMs();
-        for (PartitionAppend each : state.openAppends())
-            images.announceAsyncWrite(each.openTarget(), nowMs);
+        for (PartitionAppend each : state.openAppends()) {
+            // A leader without a log has no writes to lose, but kafkajs loses its own at any change of leader.
+            if (state.isOfOldProducer()
+                    || !replicas.pendingOpenings().contains(each.openTarget().topicPartition()))
+                images.announceAsyncWrite(each.openTarget(), nowMs);
+        }
     }
 
     /** Returns whether the batch waits for replication after its append, and a retry of it would not be recognized. */

@@ -11,6 +11,7 @@ import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.common.port.SystemClock;
 import java.nio.file.Path;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -22,6 +23,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OldProducersTest {
     @TempDir
     private Path root;
+
+    @ParameterizedTest
+    @CsvSource({"7, 1", "8, 0"})
+    void onlyOldProducerKeepsALeaderWhoseLogIsNotOpen(int version, int asyncTopics) throws Exception {
+        try (TestBroker broker = new TestBroker(root); RawClient client = broker.connect()) {
+            Uuid id = broker.topicOn("t", TestBroker.SELF, TestBroker.OTHER);
+            broker.host.pendingOpenings().begin(new TopicPartition("t", 0));
+            // The batch is refused on the shard, as it is without a log.
+            client.send(broker.frame(ApiKeys.PRODUCE, version,
+                    produce(1, to("t", id, part(0, records(Long.MAX_VALUE))))));
+            client.receive();
+
+            assertThat(broker.images.asyncTopics(SystemClock.INSTANCE.monotonicMs()).getIdsList())
+                    .hasSize(asyncTopics);
+        }
+    }
 
     @ParameterizedTest
     @CsvSource({", 3, 1", ", 7, 1", "librdkafka, 7, 0", ", 8, 0"})

@@ -2,7 +2,7 @@ package io.tidemark.replication.record;
 
 /**
  * The positions of the last batches of the active segment. Followers, and consumers that keep up, read little else, and
- * are served without reading the file. Limited to {@value #BATCHES} batches, in 0.8 KB. Owned by the log's thread.
+ * are served without reading the file. Limited to {@value #BATCHES} batches, in 0.3 KB. Owned by the log's thread.
  */
 public final class RecentBatches {
     /** A power of two. */
@@ -11,21 +11,31 @@ public final class RecentBatches {
     /** The result if a batch is not among the recent ones. */
     public static final int UNKNOWN = -1;
 
-    private final long[] baseOffsets = new long[BATCHES];
-    private final long[] lastOffsets = new long[BATCHES];
+    /** Unsigned, and relative to {@link #baseOffset}; the offsets of a segment fit. */
+    private final int[] lastOffsets = new int[BATCHES];
     private final int[] positions = new int[BATCHES];
-    private final int[] sizes = new int[BATCHES];
+
+    /** The base offset of the first batch that was added. */
+    private long baseOffset;
+    /** Lower offsets may be in batches that are no longer known. */
+    private long firstKnownOffset;
+    private int endPosition;
 
     /** The number of added batches; wraps at twice the limit. */
     private int added;
 
-    /** Adds the next batch. */
+    /** Adds the next batch, which begins where the previous one ends. */
     public void add(RecordBatch batch, int position) {
+        if (added == 0) {
+            baseOffset = batch.baseOffset();
+            firstKnownOffset = baseOffset;
+        } else if (added >= BATCHES) {
+            firstKnownOffset = lastOffset(added - BATCHES) + 1;
+        }
         int slot = added++ & BATCHES - 1;
-        baseOffsets[slot] = batch.baseOffset();
-        lastOffsets[slot] = batch.lastOffset();
+        lastOffsets[slot] = (int) (batch.lastOffset() - baseOffset);
         positions[slot] = position;
-        sizes[slot] = batch.sizeInBytes();
+        endPosition = position + batch.sizeInBytes();
         if (added == 2 * BATCHES)
             added = BATCHES;
     }
@@ -34,15 +44,16 @@ public final class RecentBatches {
      * Returns the index of the batch that contains {@code offset}, or of the first one after it, or {@link #UNKNOWN}.
      */
     public int indexOf(long offset) {
+        if (offset < firstKnownOffset)
+            return UNKNOWN;
         int found = UNKNOWN;
         int oldest = Math.max(0, added - BATCHES);
-        for (int i = added - 1; i >= oldest && lastOffsets[i & BATCHES - 1] >= offset; i--) found = i;
-        boolean isOldest = found == oldest;
-        return isOldest && baseOffsets[found & BATCHES - 1] > offset ? UNKNOWN : found;
+        for (int i = added - 1; i >= oldest && lastOffset(i) >= offset; i--) found = i;
+        return found;
     }
 
-    long baseOffset(int index) {
-        return baseOffsets[index & BATCHES - 1];
+    private long lastOffset(int index) {
+        return baseOffset + Integer.toUnsignedLong(lastOffsets[index & BATCHES - 1]);
     }
 
     /** The batch's position in the segment. */
@@ -51,6 +62,6 @@ public final class RecentBatches {
     }
 
     public int sizeInBytes(int index) {
-        return sizes[index & BATCHES - 1];
+        return (index == added - 1 ? endPosition : position(index + 1)) - position(index);
     }
 }

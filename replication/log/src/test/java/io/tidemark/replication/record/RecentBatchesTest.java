@@ -48,6 +48,25 @@ class RecentBatchesTest {
         assertThat(recent.indexOf(2L * (all - RecentBatches.BATCHES) - 1)).isEqualTo(RecentBatches.UNKNOWN);
     }
 
+    @Test
+    void eachBatchEndsWhereTheNextBegins() {
+        int all = 3 * RecentBatches.BATCHES;
+        for (int i = 0; i < all; i++) {
+            add(i, 1, i * i);
+            for (int earlier = Math.max(0, i + 1 - RecentBatches.BATCHES); earlier < i; earlier++)
+                assertThat(recent.sizeInBytes(recent.indexOf(earlier))).isEqualTo(2 * earlier + 1);
+        }
+    }
+
+    @Test
+    void theOffsetsMaySpanAWholeSegment() {
+        long first = 1L << 40;
+        add(first, 10, 0);
+        add(first + Integer.MAX_VALUE, 5, 400);
+        assertThat(positionOf(first + 9)).isZero();
+        assertThat(positionOf(first + Integer.MAX_VALUE + 4)).isEqualTo(400);
+    }
+
     private int positionOf(long offset) {
         return recent.position(recent.indexOf(offset));
     }
@@ -57,6 +76,5 @@ class RecentBatchesTest {
         ByteBuffer bytes = Batches.placed(baseOffset, 0, 1, values);
         recent.add(new RecordBatch().wrap(bytes, 0), position);
         assertThat(recent.sizeInBytes(recent.indexOf(baseOffset))).isEqualTo(bytes.remaining());
-        assertThat(recent.baseOffset(recent.indexOf(baseOffset))).isEqualTo(baseOffset);
     }
 }

@@ -4,11 +4,7 @@ import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
-import io.tidemark.common.config.key.CompactionKeys;
-import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.LogKeys;
-import io.tidemark.common.config.key.QuorumKeys;
-import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.ThrottleKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -33,7 +29,6 @@ import io.tidemark.replication.partition.FetchSchedule;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairSource;
-import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.shard.ShardPartitions;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.throttle.BalanceThrottle;
@@ -44,12 +39,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.IntSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +85,7 @@ public final class ReplicaHost {
 
     private final Dependencies dependencies;
     private final int brokerId;
+    private final BrokerLimits limits;
     private final LogQueues queues;
     private final BackgroundCopyThrottle moves;
     private final @Nullable CleanerConfig cleanings;
@@ -117,48 +111,17 @@ public final class ReplicaHost {
         brokerId = dependencies.node().nodeId();
         queues = new LogQueues(dependencies.store(), dependencies.clock());
         preferred = new PreferredDirectories(dependencies.shards().size());
-        moves = new BackgroundCopyThrottle(
-                dependencies.node().get(ReplicationKeys.NUM_REPLICA_ALTER_LOG_DIRS_THREADS)
-                        .orElse(dependencies.node().logDirs().size()),
-                () -> dependencies.cache().settings()
-                        .setForBroker(ThrottleKeys.REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND)
-                        .orElse(Long.MAX_VALUE),
-                dependencies.clock().monotonicNanos());
-        cleanings = cleanings();
-        scrubs = new BackgroundCopyThrottle(dependencies.shards().size(),
-                () -> setting(LogKeys.LOG_SCRUB_BYTES_PER_SECOND), dependencies.clock().monotonicNanos());
-        slowBrokers = new SlowBrokers(limits());
-        throttles = new ReplicationThrottles(dependencies.clock(),
-                dependencies.node().get(ReplicationKeys.REPLICATION_QUOTA_WINDOW_NUM),
-                TimeUnit.SECONDS.toMillis(
-                        dependencies.node().get(ReplicationKeys.REPLICATION_QUOTA_WINDOW_SIZE_SECONDS)));
+        limits = new BrokerLimits(dependencies.node(), dependencies.cache(), dependencies.clock(),
+                dependencies.shards().size());
+        moves = limits.newMoveThrottle();
+        cleanings = limits.newCleanerConfig();
+        scrubs = limits.newScrubThrottle();
+        slowBrokers = new SlowBrokers(limits.replication());
+        throttles = limits.newReplicationThrottles();
         for (int i = 0; i < dependencies.shards().size(); i++)
             shards.add(onShard(i));
         placements = new PlacementUpdates(brokerId, dependencies.placement(), shards);
         migrations = new ReplicaMigrations(dependencies.placement(), shards, dependencies.clock());
-    }
-
-    /** Returns the limits of all compactions, or null if compaction is disabled. */
-    private @Nullable CleanerConfig cleanings() {
-        if (!dependencies.node().get(CompactionKeys.LOG_CLEANER_ENABLE))
-            return null;
-        IntSupplier threads = () -> setting(CompactionKeys.LOG_CLEANER_THREADS);
-        return new CleanerConfig(
-                new BackgroundCopyThrottle(threads,
-                        () -> rate(setting(CompactionKeys.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND)),
-                        dependencies.clock().monotonicNanos()),
-                () -> setting(CompactionKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE)
-                        / Math.max(1, threads.getAsInt()),
-                () -> setting(CompactionKeys.LOG_CLEANER_BACKOFF_MS));
-    }
-
-    private <T> T setting(ConfigKey<T> key) {
-        return dependencies.cache().settings().setForBroker(key)
-                .orElseGet(() -> dependencies.node().get(key));
-    }
-
-    private static long rate(double bytesPerSecond) {
-        return bytesPerSecond < 0 ? Long.MAX_VALUE : (long) bytesPerSecond;
     }
 
     private ShardReplicas onShard(int index) {
@@ -168,7 +131,8 @@ public final class ReplicaHost {
                         dependencies.faults(),
                         new AlterPartitionSender(shard, brokerId, dependencies.cache()::ownBrokerEpoch,
                                 dependencies.proposals()),
-                        dependencies.cache(), dependencies.fetches().apply(index), limits(), throttles)
+                        dependencies.cache(), dependencies.fetches().apply(index), limits.replication(),
+                        throttles)
                         .with(slowBrokers, distances)
                         .with(dependencies.repairs().apply(index), dependencies.damages()),
                 index);
@@ -176,37 +140,6 @@ public final class ReplicaHost {
                 new ShardPartitions(context, dependencies.node().get(LogKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
                         cleanings, scrubs),
                 moves, preferred);
-    }
-
-    private ReplicationLimits limits() {
-        ReplicationLimits standard = ReplicationLimits.DEFAULT;
-        long lagMs = dependencies.node().get(ReplicationKeys.REPLICA_LAG_TIME_MAX_MS);
-        long quickLagMs = Math.min(lagMs, standard.quickLagMs());
-        // A shortened lag time asks for quick removals, also while the nodes warm up.
-        long firstQuickLagMs = lagMs < standard.replicaLagTimeMaxMs() ? quickLagMs
-                : standard.firstQuickLagMs();
-        return new ReplicationLimits(lagMs, quickLagMs, firstQuickLagMs,
-                replacedAfterMs(standard.quickLagMs()), standard.isrRetryMs(), standard.ioRetryMs(),
-                standard.maxWaitingProduces(), standard.maxWaitingFetches(), standard.maxWaitingDeletes(),
-                flushCheckMs(), dependencies.shards().size());
-    }
-
-    /**
-     * Returns how often to check for logs to flush. Without a configured interval each log is flushed exactly when it
-     * is due.
-     */
-    private long flushCheckMs() {
-        long ms = dependencies.node().get(LogKeys.LOG_FLUSH_SCHEDULER_INTERVAL_MS);
-        return ms == Long.MAX_VALUE ? 1 : Math.max(1, ms);
-    }
-
-    /**
-     * Returns how long a proposal is unsettled before its leader assumes that it has been replaced. The leader
-     * proposes only after its followers have been silent for the quick lag, which counts towards the session timeout.
-     */
-    private long replacedAfterMs(long quickLagMs) {
-        long sessionMs = dependencies.node().get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
-        return Math.max(quickLagMs, sessionMs + ControllerContact.TAKE_OVER_MS - quickLagMs);
     }
 
     /** Returns the replicas of the shard that owns a partition. That may change at any time. */
@@ -440,16 +373,7 @@ public final class ReplicaHost {
     public void begin() {
         for (ShardReplicas each : shards)
             each.shard().execute(each::begin);
-        every(shards.getFirst(), checkpointMs(), this::checkpoint);
-    }
-
-    /** Returns the shortest of the checkpoint intervals, since all changed checkpoints are written together. */
-    private long checkpointMs() {
-        NodeConfig node = dependencies.node();
-        long offsetsMs = Math.min(node.get(LogKeys.LOG_FLUSH_OFFSET_CHECKPOINT_INTERVAL_MS),
-                node.get(LogKeys.LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS));
-        return Math.max(1,
-                Math.min(offsetsMs, node.get(ReplicationKeys.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS)));
+        every(shards.getFirst(), limits.checkpointMs(), this::checkpoint);
     }
 
     private static void every(ShardReplicas replicas, long ms, Runnable what) {

@@ -22,15 +22,18 @@ import org.slf4j.LoggerFactory;
  *
  * @param isStuck is asked on the calling thread
  * @param keepsAsyncWriters whether the connections with {@link #ASYNC_WRITER} stay open
+ * @param maxDrainMs how long the rest of an evicted connection may be read, if its client does not close it
  */
-public record ClientEviction(Predicate<EventLoopShard> isStuck, boolean keepsAsyncWriters) {
+public record ClientEviction(Predicate<EventLoopShard> isStuck, boolean keepsAsyncWriters, int maxDrainMs) {
     /** Set on a writer with acks 0 or 1, or with an old client. Such clients often do not send a record again. */
     public static final AttributeKey<Boolean> ASYNC_WRITER = AttributeKey.valueOf("asyncWriter");
 
-    /** How long the rest of an evicted connection may be read, if its client does not close it. */
-    static final int MAX_DRAIN_MS = 30_000;
-
+    private static final int MAX_DRAIN_MS = 30_000;
     private static final Logger LOG = LoggerFactory.getLogger(ClientEviction.class);
+
+    public ClientEviction(Predicate<EventLoopShard> isStuck, boolean keepsAsyncWriters) {
+        this(isStuck, keepsAsyncWriters, MAX_DRAIN_MS);
+    }
 
     void apply(Channel channel, ConnectionHosts hosts) {
         ClientConnection connection = channel.pipeline().get(ClientConnection.class);
@@ -53,11 +56,11 @@ public record ClientEviction(Predicate<EventLoopShard> isStuck, boolean keepsAsy
     }
 
     /** On the connection's shard, or while that is stuck: otherwise it could close the descriptor meanwhile. */
-    private static void evict(ClientConnection connection, Channel channel) {
+    private void evict(ClientConnection connection, Channel channel) {
         connection.markAsEvicted();
         shutDownOutput(channel);
         connection.shard().dispatch(
-                () -> connection.shard().schedule(MAX_DRAIN_MS, () -> ConnectionShard.close(channel)),
+                () -> connection.shard().schedule(maxDrainMs, () -> ConnectionShard.close(channel)),
                 () -> {});
     }
 

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class StandbyTest {
     private static final NetLimits LIMITS = new NetLimits(1 << 20, 16 << 20, 600_000, 600_000, 30_000);
 
-    private final Semaphore mayContinue = new Semaphore(0);
+    private final BlockedThreads blocked = new BlockedThreads();
     private TestNetwork network;
     private int requests;
 
@@ -35,17 +34,12 @@ class StandbyTest {
 
     @AfterEach
     void stop() {
-        mayContinue.release();
+        blocked.releaseAll();
         network.close();
     }
 
     private void blockShard() {
-        Semaphore blocked = new Semaphore(0);
-        network.shard(0).execute(() -> {
-            blocked.release();
-            mayContinue.acquireUninterruptibly();
-        });
-        blocked.acquireUninterruptibly();
+        blocked.blockOneOf(network.shard(0));
     }
 
     private ReceivedRequest send(RawClient client) throws Exception {
@@ -77,7 +71,7 @@ class StandbyTest {
             assertThat(connection.shard().host()).isEqualTo(network.hosts.standby());
             ReceivedRequest pending = send(client);
 
-            mayContinue.release();
+            blocked.releaseAll();
             network.hosts.setAnyShardStuck(false);
             Waits.until("it is on the shard", () -> connection.shard().host().equals(network.shard(0)));
             answer(pending, client);
@@ -94,7 +88,7 @@ class StandbyTest {
             network.divert();
             exchange(client);
 
-            mayContinue.release();
+            blocked.releaseAll();
             CompletableFuture.runAsync(() -> {}, network.shard(0)).join();
             exchange(client);
             assertThat(network.counters.accepted()).isOne();
@@ -120,7 +114,7 @@ class StandbyTest {
             blockShard();
             evict(true);
             assertThat(other.isClosed()).isTrue();
-            mayContinue.release();
+            blocked.releaseAll();
             exchange(writer);
 
             blockShard();
@@ -139,11 +133,22 @@ class StandbyTest {
             evict(true);
             assertThat(client.isClosed()).isTrue();
         }
-        mayContinue.release();
+        blocked.releaseAll();
         Waits.until("it is closed", () -> network.ended.get() == 1);
         assertThat(network.requests).extracting(each -> each.request().header().requestApiKey())
                 .containsExactly(ApiKeys.METADATA.id, ApiKeys.PRODUCE.id);
         assertThat(network.requests.getLast().connection().isDisconnected()).isTrue();
+    }
+
+    @Test
+    void evictedConnectionIsClosedIfItsClientKeepsItOpen() throws Exception {
+        try (RawClient client = network.client()) {
+            exchange(client);
+            blockShard();
+            network.evict(new ClientEviction(network.shard(0)::equals, false, /* maxDrainMs= */ 50));
+            blocked.releaseAll();
+            Waits.until("it is closed", () -> network.connectionCount() == 0);
+        }
     }
 
     @Test
@@ -179,7 +184,7 @@ class StandbyTest {
             gone.setSoLinger(true, 0);
         }
         evict(false);
-        mayContinue.release();
+        blocked.releaseAll();
         Waits.until("it is closed", () -> network.connectionCount() == 0);
     }
 }

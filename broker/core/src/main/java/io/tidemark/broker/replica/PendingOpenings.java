@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The logs that I/O threads have yet to open or create, at most one for each replica. Their partitions refuse all requests,
- * so no writer waits that could show a stall. Safe on any thread.
+ * The logs that I/O threads have yet to open or create, at most one for each replica. Their partitions write nothing
+ * that could show a stall. Safe on any thread.
  */
 public final class PendingOpenings {
     private final Clock clock;

@@ -38,6 +38,7 @@ final class ReplicaLifecycle {
     /** What to run when a partition's slot is removed. */
     private final Map<TopicPartition, Runnable> onRelease = new HashMap<>();
     private final Map<String, LeadershipListener> watches = new HashMap<>();
+    private final LogWaiters waiters;
 
     /** Counts the logs that are still in use after {@link #stop}; null before. */
     private @Nullable Countdown stopping;
@@ -47,6 +48,7 @@ final class ReplicaLifecycle {
         this.context = context;
         this.storage = storage;
         this.periodic = periodic;
+        this.waiters = new LogWaiters(shard, this::isAboutToLead);
     }
 
     /** As {@link ShardReplicas#addLeadershipListener}. */
@@ -215,6 +217,22 @@ final class ReplicaLifecycle {
         open.throttle(newest.throttled());
         open.assign(newest.registration());
         storage.resumeMove(open);
+        waiters.release(partition);
+    }
+
+    LogWaiters waiters() {
+        return waiters;
+    }
+
+    private boolean isAboutToLead(TopicIdPartition partition) {
+        AssignedPartition next = switch (slots.get(partition.topicPartition())) {
+            case ReplicaSlot.Opening opening when !opening.unassigned().contains(partition) ->
+                opening.newest();
+            case ReplicaSlot.Deleting deleting -> deleting.next();
+            case null, default -> null;
+        };
+        return stopping == null && next != null && isSame(partition, next)
+                && next.registration().isLedBy(context.brokerId());
     }
 
     private void notOpened(TopicIdPartition partition, LogOfflineException why) {

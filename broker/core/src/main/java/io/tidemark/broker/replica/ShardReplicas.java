@@ -91,6 +91,17 @@ public final class ShardReplicas {
         };
     }
 
+    /**
+     * Lets a write wait if this broker is to lead the partition, and is still opening its log. The write runs when the log is
+     * open, when there is no more reason to wait, or after {@link LogWaiters#MAX_WAIT_MS}.
+     *
+     * @return false if there is nothing to wait for
+     */
+    public boolean awaitLog(TopicIdPartition wanted, Runnable write) {
+        shard.requireOwner(this);
+        return lifecycle.waiters().add(wanted, write);
+    }
+
     /** Returns the counts of what goes through the partitions. */
     public ShardTraffic traffic() {
         shard.requireOwner(this);

@@ -9,6 +9,7 @@ import io.tidemark.broker.api.cluster.MetadataApi;
 import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.metrics.ReplicaReadings;
+import io.tidemark.broker.net.BlockedThreads;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
@@ -71,7 +72,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -92,6 +92,7 @@ public final class TestBroker implements AutoCloseable {
     public static final String OTHERS_RACK = "cellar";
     public static final int FETCH_SLOTS = 2;
     private static final int MAX_FETCH_BYTES = 1 << 20;
+    private static final int IO_THREADS = 2;
     private static final int REST_MS = 20_000;
     private static final BodyCodec CODEC = new BodyCodec(WireLimits.RESPONSES);
 
@@ -146,8 +147,9 @@ public final class TestBroker implements AutoCloseable {
     private final ShardGroup shards;
     /** It also accepts the connections. */
     private final ShardGroup standby = ShardGroup.start("standby", 1, new FailingFaultHandler());
-    private final Semaphore mayContinue = new Semaphore(0);
-    private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
+    private final BlockedThreads blockedShards = new BlockedThreads();
+    private final BlockedThreads blockedIo = new BlockedThreads();
+    private final BoundedPool io = new BoundedPool("io", IO_THREADS, 1_000, new FailingFaultHandler());
     private final MemoryBudgets budgets;
     private final List<LogEnvironment> environments;
     private final ClientNetwork network;
@@ -270,6 +272,11 @@ public final class TestBroker implements AutoCloseable {
         return id;
     }
 
+    /** As {@link #topicOn}, but does not wait for the log. */
+    public Uuid topicWithoutLog(String name, int... replicas) {
+        return created(name, 1, Map.of(), replicas);
+    }
+
     /** Creates a topic of one partition that only the other broker has. */
     public void topicElsewhere(String name) {
         created(name, 1, Map.of(), OTHER);
@@ -385,20 +392,24 @@ public final class TestBroker implements AutoCloseable {
 
     /** Blocks the first shard until {@link #unblockShard}, as a hung disk would. The broker counts as replaced. */
     public void blockShard() {
-        Semaphore blocked = new Semaphore(0);
-        shards.shard(0).execute(() -> {
-            blocked.release();
-            mayContinue.acquireUninterruptibly();
-        });
-        blocked.acquireUninterruptibly();
+        blockedShards.blockOneOf(shards.shard(0));
         network.setAnyShardStuck(true);
         images.setReplacedWhileStuck(true);
     }
 
     public void unblockShard() {
-        mayContinue.release();
+        blockedShards.releaseAll();
         network.setAnyShardStuck(false);
         images.setReplacedWhileStuck(false);
+    }
+
+    /** Keeps new logs from being created until {@link #unblockIo}. */
+    public void blockIo() {
+        for (int i = 0; i < IO_THREADS; i++) blockedIo.blockOneOf(io);
+    }
+
+    public void unblockIo() {
+        blockedIo.releaseAll();
     }
 
     private <T> T onShard(Supplier<T> task) {
@@ -458,6 +469,7 @@ public final class TestBroker implements AutoCloseable {
     @Override
     public void close() {
         unblockShard();
+        unblockIo();
         network.close();
         try {
             if (!ShardGroup.closeTogether(List.of(standby, shards), REST_MS) || !io.close(REST_MS))

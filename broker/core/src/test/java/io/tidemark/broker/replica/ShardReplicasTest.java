@@ -27,6 +27,7 @@ import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -187,6 +188,20 @@ class ShardReplicasTest {
         assertThat(disk.names(A)).noneMatch(name -> name.startsWith("t-"));
         store.close();
         assertThat(openLogs().lostLogs()).isEmpty();
+    }
+
+    @Test
+    void aWriteWaitsForTheLogOfATopicThatIsCreatedAgain() {
+        assign(EARLIER);
+        passMs(1_000);
+        shard.run(() -> replicas.lifecycle().unassign(EARLIER));
+        assign(LATER);
+        List<PartitionLookup> found = new ArrayList<>();
+        assertThat(shard.call(() -> replicas.awaitLog(EARLIER, () -> {}))).isFalse();
+        assertThat(shard.call(() -> replicas.awaitLog(LATER, () -> found.add(replicas.find(LATER)))))
+                .isTrue();
+        passMs(1_000);
+        assertThat(found).singleElement().isInstanceOf(Hosted.class);
     }
 
     @Test

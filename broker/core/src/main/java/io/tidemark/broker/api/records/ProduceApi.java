@@ -119,7 +119,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         state.connection().attribute(ClientEviction.ASYNC_WRITER).set(true);
         long nowMs = clock.monotonicMs();
         for (PartitionAppend each : state.openAppends()) {
-            // A leader without a log has no writes to lose, but kafkajs loses its own at any change of leader.
+            // Another leader can take the writes sooner than one without a log, but kafkajs loses some at any change.
             if (state.isOfOldProducer()
                     || !replicas.pendingOpenings().contains(each.openTarget().topicPartition()))
                 images.announceAsyncWrite(each.openTarget(), nowMs);
@@ -146,18 +146,39 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
 
     private void append(ShardReplicas on, List<PartitionAppend> writes,
             ApiRequest<ProduceRequestData> request) {
-        ParallelChecks parallel = checksOf(on);
         for (PartitionAppend append : writes) {
             PartitionLookup lookup = on.find(append.openTarget());
-            if (lookup instanceof PartitionLookup.Hosted(Partition partition))
-                append.arrivedAt(partition);
-            if (lookup instanceof PartitionLookup.Hosted(Partition partition)
-                    && parallel.needsReadAhead(partition, append))
-                parallel.readAhead(partition, append,
-                        () -> inspect(on, on.find(append.openTarget()), append, request));
-            else
-                inspect(on, lookup, append, request);
+            boolean isWaiting = lookup instanceof PartitionLookup.Unavailable && suffersFromRefusal(request)
+                    && on.awaitLog(append.openTarget(), () -> afterOpening(on, append, request));
+            if (!isWaiting)
+                readAhead(on, lookup, append, request);
         }
+    }
+
+    /** Such a client does not send the batch again, gives up within seconds, or repeats the request's other batches. */
+    private static boolean suffersFromRefusal(ApiRequest<ProduceRequestData> request) {
+        return request.body().acks() == 0 || OldProducers.haveSent(request);
+    }
+
+    private void afterOpening(ShardReplicas on, PartitionAppend append,
+            ApiRequest<ProduceRequestData> request) {
+        if (ClientWrite.isAbandoned(request))
+            append.refuse(Errors.REQUEST_TIMED_OUT, null);
+        else
+            readAhead(on, on.find(append.openTarget()), append, request);
+    }
+
+    private void readAhead(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
+            ApiRequest<ProduceRequestData> request) {
+        ParallelChecks parallel = checksOf(on);
+        if (lookup instanceof PartitionLookup.Hosted(Partition partition))
+            append.arrivedAt(partition);
+        if (lookup instanceof PartitionLookup.Hosted(Partition partition)
+                && parallel.needsReadAhead(partition, append))
+            parallel.readAhead(partition, append,
+                    () -> inspect(on, on.find(append.openTarget()), append, request));
+        else
+            inspect(on, lookup, append, request);
     }
 
     private void inspect(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +60,7 @@ public final class QuorumController implements QuorumListener {
     private ClusterImage committed = ClusterImage.EMPTY;
     private ReportedLogEnds logEnds = ReportedLogEnds.NONE;
     private ReplicaCapacities capacities = ReplicaCapacities.NONE;
+    private Supplier<Set<Integer>> stalled = Set::of;
     private Role role = new Standby();
     /** The last term in which this node proposed something. */
     private int lastClaimed;
@@ -101,6 +103,12 @@ public final class QuorumController implements QuorumListener {
     public void limitBy(ReplicaCapacities reported) {
         shard.requireOwner(this);
         capacities = reported;
+    }
+
+    /** Sets the source of the brokers that are to lead no new partitions. */
+    public void avoid(Supplier<Set<Integer>> stalledBrokers) {
+        shard.requireOwner(this);
+        stalled = stalledBrokers;
     }
 
     public ReplicaCapacities capacities() {
@@ -455,6 +463,6 @@ public final class QuorumController implements QuorumListener {
 
     private DecisionContext context() {
         return new DecisionContext(clock.wallMs(), randomness, config, sweeps.leaving(),
-                controllerLimits.stepSize()).with(logEnds).limitedBy(capacities);
+                controllerLimits.stepSize()).with(logEnds).limitedBy(capacities).avoiding(stalled.get());
     }
 }

@@ -41,6 +41,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
     private final BrokerSweeps sweeps;
     private final Fencing fencing;
     private final Registrations registrations;
+    private final StalledBrokers stalls;
     private final Heartbeats heartbeats;
     private final PeriodicSweep rebalance;
     private final boolean rebalancesLeaders;
@@ -70,7 +71,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         sweeps = new BrokerSweeps(controller);
         fencing = new Fencing(shard, clock, controller, tracker, sweeps,
                 new PortProbeQueue(port, config.listeners().interBroker()), former, patience);
-        StalledBrokers stalls = new StalledBrokers(clock, controller, sweeps, fencing, patience);
+        stalls = new StalledBrokers(clock, controller, sweeps, fencing, patience);
         registrations = new Registrations(clock, controller, tracker, sweeps, fencing);
         logEnds = new LogEndReports(shard, clock, controller::newest, this::electLeaders);
         heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations, logEnds,
@@ -90,6 +91,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
     public void onActive(int epoch, ClusterImage image) {
         controller.use(logEnds);
         controller.limitBy(heartbeats::capacityOf);
+        controller.avoid(stalls::outperformed);
         fencing.begin(image);
         controller.start(UncleanElectionSweep.ofAllTopics(), Set.of(), _ -> {});
         if (rebalancesLeaders)

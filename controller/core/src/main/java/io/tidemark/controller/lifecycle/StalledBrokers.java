@@ -81,6 +81,11 @@ final class StalledBrokers {
                 .anyMatch(each -> needsSuccessors(each.getKey(), each.getValue()));
     }
 
+    /** Returns the brokers that have been stalled for too long while others were doing better. */
+    Set<Integer> outperformed() {
+        return swept.keySet();
+    }
+
     boolean isStuck(int brokerId) {
         ReportedCondition condition = conditions.get(brokerId);
         return condition != null && condition.report().getStuckMs() > 0;

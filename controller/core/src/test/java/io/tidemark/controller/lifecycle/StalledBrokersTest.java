@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.StalledTopic;
+import io.tidemark.controller.decision.ControllerResult;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,6 +102,26 @@ class StalledBrokersTest {
         works(3, 1_000);
         getsStuck(1);
         assertThat(fixture.msUntilFenced(1)).isBetween(4_000L, 4_400L);
+    }
+
+    @Test
+    void decisionsAvoidAStuckBrokerOnlyWhileOthersDoBetter() {
+        fixture.topic(new int[] {1});
+        getsStuck(1);
+        assertThat(avoidedAfterMs(800)).isEmpty();
+        assertThat(avoidedAfterMs(1_000)).containsExactly(1);
+        works(1, 0);
+        assertThat(avoidedAfterMs(600)).isEmpty();
+    }
+
+    private Set<Integer> avoidedAfterMs(long ms) {
+        fixture.runForMs(ms);
+        AtomicReference<Set<Integer>> avoided = new AtomicReference<>();
+        fixture.controllers().submit((_, context) -> {
+            avoided.set(context.stalled());
+            return ControllerResult.withoutRecords("read");
+        });
+        return avoided.get();
     }
 
     @Test

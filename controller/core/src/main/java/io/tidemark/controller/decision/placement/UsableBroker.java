@@ -11,7 +11,8 @@ import java.util.Set;
  * A broker that may be given a replica.
  *
  * @param rack its rack; "" if it has none
- * @param ready whether it can lead: registered, unfenced, not in controlled shutdown, not leaving
+ * @param ready whether it can lead: registered, unfenced, not in controlled shutdown, not leaving, and not stalled while another
+ *     one could lead
  */
 public record UsableBroker(int id, String rack, boolean ready) {
     /** Returns the registered brokers that are not cordoned. */
@@ -21,6 +22,9 @@ public record UsableBroker(int id, String rack, boolean ready) {
             candidates.add(new UsableBroker(broker.id(), broker.rack().orElse(""),
                     context.mayLead(image, broker.id())));
         candidates.removeIf(each -> cordoned.contains(each.id()));
+        if (candidates.stream().anyMatch(each -> each.ready && !context.stalled().contains(each.id)))
+            candidates.replaceAll(each -> context.stalled().contains(each.id)
+                    ? new UsableBroker(each.id, each.rack, false) : each);
         return candidates;
     }
 }

@@ -95,6 +95,8 @@ sealed interface NewPartitions {
             if (context.mayLead(image, replicas.get(i)))
                 event.addIsr(replicas.get(i));
         }
-        return MetadataRecord.newBuilder().setPartitionCreated(event.setLeader(event.getIsr(0))).build();
+        int leader = event.getIsrList().stream().filter(each -> !context.stalled().contains(each)).findFirst()
+                .orElse(event.getIsr(0));
+        return MetadataRecord.newBuilder().setPartitionCreated(event.setLeader(leader)).build();
     }
 }

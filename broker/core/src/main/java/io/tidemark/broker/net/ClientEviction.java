@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
-import io.netty.util.AttributeKey;
 import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.affinity.ConnectionShard;
 import io.tidemark.common.port.EventLoopShard;
@@ -21,18 +20,16 @@ import org.slf4j.LoggerFactory;
  * acks=0, which no client sends again.
  *
  * @param isStuck is asked on the calling thread
- * @param keepsAsyncWriters whether the connections with {@link #ASYNC_WRITER} stay open
+ * @param keeps tells which async writers stay connected; is asked on any thread
  * @param maxDrainMs how long the rest of an evicted connection may be read, if its client does not close it
  */
-public record ClientEviction(Predicate<EventLoopShard> isStuck, boolean keepsAsyncWriters, int maxDrainMs) {
-    /** Set on a writer with acks 0 or 1, or with an old client. Such clients often do not send a record again. */
-    public static final AttributeKey<Boolean> ASYNC_WRITER = AttributeKey.valueOf("asyncWriter");
-
+public record ClientEviction(Predicate<EventLoopShard> isStuck, Predicate<AsyncWriter> keeps,
+        int maxDrainMs) {
     private static final int MAX_DRAIN_MS = 30_000;
     private static final Logger LOG = LoggerFactory.getLogger(ClientEviction.class);
 
-    public ClientEviction(Predicate<EventLoopShard> isStuck, boolean keepsAsyncWriters) {
-        this(isStuck, keepsAsyncWriters, MAX_DRAIN_MS);
+    public ClientEviction(Predicate<EventLoopShard> isStuck, Predicate<AsyncWriter> keeps) {
+        this(isStuck, keeps, MAX_DRAIN_MS);
     }
 
     void apply(Channel channel, ConnectionHosts hosts) {
@@ -52,7 +49,8 @@ public record ClientEviction(Predicate<EventLoopShard> isStuck, boolean keepsAsy
     }
 
     private boolean isKept(Channel channel) {
-        return keepsAsyncWriters && channel.hasAttr(ASYNC_WRITER);
+        AsyncWriter writer = AsyncWriter.of(channel);
+        return writer != null && keeps.test(writer);
     }
 
     /** On the connection's shard, or while that is stuck: otherwise it could close the descriptor meanwhile. */

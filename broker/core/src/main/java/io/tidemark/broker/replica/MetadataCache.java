@@ -186,6 +186,14 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
             reportAsyncWrite(partition, nowMs);
     }
 
+    /** Returns whether a shard is stuck, and the controllers do not know the topic as async. */
+    public boolean mayLoseLeadershipOf(Uuid topicId) {
+        if (stuckMs == 0)
+            return false;
+        BrokerImage self = image.brokers().broker(node.nodeId());
+        return self == null || !self.isAsyncTopic(topicId);
+    }
+
     @Override
     public boolean survivesShortOutage(TopicIdPartition partition) {
         return keepsLeadershipOf(partition.topicId());

@@ -10,6 +10,7 @@ import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.net.BlockedThreads;
+import io.tidemark.broker.net.ClientEviction;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
@@ -394,12 +395,20 @@ public final class TestBroker implements AutoCloseable {
     public void blockShard() {
         blockedShards.blockOneOf(shards.shard(0));
         network.setAnyShardStuck(true);
+        images.reportStuckShard(1);
         images.setReplacedWhileStuck(true);
+    }
+
+    /** Closes the connections that a stuck broker closes when it has lost a topic, and keeps its async ones. */
+    public void evictAfterLossOf(Uuid topicId) {
+        network.evict(
+                new ClientEviction(shards.shard(0)::equals, writer -> !writer.hasNewTopic(topicId::equals)));
     }
 
     public void unblockShard() {
         blockedShards.releaseAll();
         network.setAnyShardStuck(false);
+        images.reportStuckShard(0);
         images.setReplacedWhileStuck(false);
     }
 

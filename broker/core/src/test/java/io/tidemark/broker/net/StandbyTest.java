@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -59,7 +60,7 @@ class StandbyTest {
     }
 
     private void evict(boolean keepsAsyncWriters) {
-        network.evict(new ClientEviction(network.shard(0)::equals, keepsAsyncWriters));
+        network.evict(new ClientEviction(network.shard(0)::equals, _ -> keepsAsyncWriters));
     }
 
     @Test
@@ -109,7 +110,7 @@ class StandbyTest {
     @Test
     void asyncWritersOfTheStuckShardCanBeEvictedLaterThanItsOtherClients() throws Exception {
         try (RawClient writer = network.client(); RawClient other = network.client()) {
-            exchange(writer).attribute(ClientEviction.ASYNC_WRITER).set(true);
+            AsyncWriter.mark(exchange(writer));
             exchange(other);
             blockShard();
             evict(true);
@@ -120,6 +121,19 @@ class StandbyTest {
             blockShard();
             evict(false);
             assertThat(writer.isClosed()).isTrue();
+        }
+    }
+
+    @Test
+    void asyncWriterRemembersOnlyItsLatestNewTopics() throws Exception {
+        try (RawClient client = network.client()) {
+            AsyncWriter writer = AsyncWriter.mark(exchange(client));
+            for (int i = 0; i <= AsyncWriter.MAX_NEW_TOPICS; i++) {
+                writer.addNewTopic(new Uuid(1, i));
+                writer.addNewTopic(new Uuid(1, i));
+            }
+            assertThat(writer.hasNewTopic(new Uuid(1, 0)::equals)).isFalse();
+            assertThat(writer.hasNewTopic(new Uuid(1, 1)::equals)).isTrue();
         }
     }
 
@@ -145,7 +159,7 @@ class StandbyTest {
         try (RawClient client = network.client()) {
             exchange(client);
             blockShard();
-            network.evict(new ClientEviction(network.shard(0)::equals, false, /* maxDrainMs= */ 50));
+            network.evict(new ClientEviction(network.shard(0)::equals, _ -> false, /* maxDrainMs= */ 50));
             blocked.releaseAll();
             Waits.until("it is closed", () -> network.connectionCount() == 0);
         }

@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicDelta;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.port.BoundedPool;
@@ -21,9 +22,10 @@ import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -155,15 +157,15 @@ final class StallMonitor implements StallSource {
             undrained.incrementAndGet();
             shards.whenDrained(undrained::decrementAndGet);
         }
-        if ((isFencing || takesLeadership(delta, _ -> true))
-                && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
-            evictClients(keepsAsyncTopics(delta));
+        Set<Uuid> moved = movedTopics(delta);
+        if ((isFencing || !moved.isEmpty()) && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
+            evictClients(keepsAsyncTopics(delta.after(), moved), moved);
     }
 
-    private boolean keepsAsyncTopics(ClusterDelta delta) {
-        BrokerImage self = delta.after().brokers().broker(images.brokerId());
+    private boolean keepsAsyncTopics(ClusterImage image, Set<Uuid> moved) {
+        BrokerImage self = image.brokers().broker(images.brokerId());
         return self != null && !self.isFenced() && self.hasAsyncTopics()
-                && !takesLeadership(delta, self::isAsyncTopic);
+                && moved.stream().noneMatch(self::isAsyncTopic);
     }
 
     private boolean isUnfenced(ClusterImage image) {
@@ -171,21 +173,27 @@ final class StallMonitor implements StallSource {
         return self != null && !self.isFenced();
     }
 
-    private boolean takesLeadership(ClusterDelta delta, Predicate<Uuid> ofTopic) {
-        return delta.topics().entrySet().stream().filter(each -> ofTopic.test(each.getKey()))
-                .map(Map.Entry::getValue)
-                .anyMatch(topic -> !topic.isDeleted() && topic.changedPartitions()
-                        .anyMatch(each -> leads(topic.before(each)) && !leads(topic.after(each))));
+    /** Returns the topics of which this broker has stopped leading a partition. */
+    private Set<Uuid> movedTopics(ClusterDelta delta) {
+        return delta.topics().entrySet().stream().filter(each -> takesLeadership(each.getValue()))
+                .map(Map.Entry::getKey).collect(Collectors.toUnmodifiableSet());
     }
 
-    private void evictClients(boolean keepsAsyncWriters) {
+    private boolean takesLeadership(TopicDelta topic) {
+        return !topic.isDeleted() && topic.changedPartitions()
+                .anyMatch(each -> leads(topic.before(each)) && !leads(topic.after(each)));
+    }
+
+    /** A writer whose first write came too late to keep its topic here would wait for the stuck shard in vain. */
+    private void evictClients(boolean keepsAsyncWriters, Set<Uuid> moved) {
         if (!images.isReplacedWhileStuck())
             LOG.warn("Closing {}, since other brokers have taken over", keepsAsyncWriters
                     ? "connections, except those of writers with acks 0 or 1 or an old client"
                     : "all connections");
         images.setReplacedWhileStuck(true);
         network.setAnyShardStuck(true);
-        network.evict(new ClientEviction(shards::isStuck, keepsAsyncWriters));
+        network.evict(new ClientEviction(shards::isStuck,
+                writer -> keepsAsyncWriters && !writer.hasNewTopic(moved::contains)));
         evictions.incrementAndGet();
         shards.whenDrained(evictions::decrementAndGet);
     }

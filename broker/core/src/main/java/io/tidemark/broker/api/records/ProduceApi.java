@@ -5,7 +5,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.BrokerRetention;
-import io.tidemark.broker.net.ClientEviction;
+import io.tidemark.broker.net.AsyncWriter;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.AppendCondition;
@@ -116,9 +116,11 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     }
 
     private void announceAsyncWrites(ProduceRequestState state) {
-        state.connection().attribute(ClientEviction.ASYNC_WRITER).set(true);
+        AsyncWriter writer = AsyncWriter.mark(state.connection());
         long nowMs = clock.monotonicMs();
         for (PartitionAppend each : state.openAppends()) {
+            if (images.mayLoseLeadershipOf(each.openTarget().topicId()))
+                writer.addNewTopic(each.openTarget().topicId());
             // Another leader can take the writes sooner than one without a log, but kafkajs loses some at any change.
             if (state.isOfOldProducer()
                     || !replicas.pendingOpenings().contains(each.openTarget().topicPartition()))

@@ -68,6 +68,20 @@ class StuckBrokerTest {
     }
 
     @Test
+    void writerWhoseFirstWriteCameTooLateToKeepItsTopicIsSentAway() throws Exception {
+        Uuid late = broker.topicOn("late", TestBroker.SELF, TestBroker.OTHER);
+        broker.blockShard();
+        try (RawClient client = broker.connect()) {
+            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                    produce(1, to("late", late, part(0, records(T0))))));
+            Waits.until("it is read",
+                    () -> broker.images.asyncTopics(SystemClock.INSTANCE.monotonicMs()).getIdsCount() == 1);
+            broker.evictAfterLossOf(late);
+            assertThat(client.isClosed()).isTrue();
+        }
+    }
+
+    @Test
     void writesToTheKeptPartitionWaitInTheirOrder() throws Exception {
         broker.blockShard();
         try (RawClient client = broker.connect()) {

@@ -80,7 +80,8 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         long intervalMs = TimeUnit.SECONDS
                 .toMillis(config.get(ReplicationKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS));
         rebalance = new PeriodicSweep(shard, controller, intervalMs,
-                new LeaderRebalance(controller::newest, patience, stalls, intervalMs));
+                new LeaderRebalance(controller::newest, patience, stalls, intervalMs, config.source(
+                        ReplicationKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS) != ConfigSource.DEFAULT_CONFIG));
     }
 
     /**

@@ -5,7 +5,9 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.controller.call.AsyncTopicsField;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntSupplier;
 
 /**
@@ -25,6 +27,9 @@ final class BrokerPatience {
 
     /** A broker that has worked for this long no longer counts as flapping. */
     static final long FORGET_AFTER_MS = 60_000;
+
+    /** A broker that has failed is trusted again after working for this long, which is Kafka's interval for its rebalance. */
+    static final long PROBATION_MS = 300_000;
 
     /** With the headroom of {@link DelayAllowance}, a heartbeat may be eight times as late as a recent one. */
     private static final int SLOWDOWN = 4;
@@ -52,6 +57,8 @@ final class BrokerPatience {
     private final long intervalMs;
     private final IntSupplier starvationMs;
     private final Map<Integer, Past> pasts = new HashMap<>();
+    /** Unlike a past, this outlasts a restart, so that it covers a process that keeps crashing. */
+    private final Set<Integer> onProbation = new HashSet<>();
 
     /** @param starvationMs of this machine; it delays the heartbeats of all brokers, which may also share it */
     BrokerPatience(Clock clock, long sessionMs, boolean isSessionConfigured, long intervalMs,
@@ -83,10 +90,13 @@ final class BrokerPatience {
             past.isReplaced = false;
             past.returns++;
         }
+        if (past.hasWorkedFor(PROBATION_MS))
+            onProbation.remove(broker.id());
     }
 
     /** Records that a broker loses its leadership for being silent or stalled. */
     void onReplaced(int brokerId) {
+        onProbation.add(brokerId);
         Past past = pasts.get(brokerId);
         if (past != null)
             past.isReplaced = true;
@@ -123,7 +133,13 @@ final class BrokerPatience {
         return past != null && past.hasWorkedFor(ms);
     }
 
+    /** Returns the brokers that were fenced or replaced against their will, and have not worked for long since. */
+    Set<Integer> onProbation() {
+        return Set.copyOf(onProbation);
+    }
+
     void forget() {
+        onProbation.clear();
         pasts.clear();
     }
 }

@@ -17,16 +17,18 @@ final class LeaderRebalance implements Supplier<@Nullable Sweep> {
     /** How long a broker that has returned must work first, unless the interval is shorter. */
     static final long STEADY_MS = 10_000;
 
-    private record Checked(long metadataOffset, Set<Integer> steady) {}
+    private record Checked(long metadataOffset, Set<Integer> steady, Set<Integer> onProbation) {}
 
     private final Supplier<ClusterImage> image;
     private final BrokerPatience patience;
     private final StalledBrokers stalls;
     private final long steadyMs;
+    private final boolean isIntervalConfigured;
     private @Nullable Checked last;
 
     LeaderRebalance(Supplier<ClusterImage> image, BrokerPatience patience, StalledBrokers stalls,
-            long intervalMs) {
+            long intervalMs, boolean isIntervalConfigured) {
+        this.isIntervalConfigured = isIntervalConfigured;
         this.image = image;
         this.patience = patience;
         this.stalls = stalls;
@@ -39,10 +41,11 @@ final class LeaderRebalance implements Supplier<@Nullable Sweep> {
         Checked now = new Checked(image.get().endOffset(),
                 image.get().brokers().all().stream().map(BrokerImage::id)
                         .filter(id -> patience.hasWorkedFor(id, steadyMs) && !stalls.isStalled(id))
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                isIntervalConfigured ? Set.of() : patience.onProbation());
         if (now.equals(last))
             return null;
         last = now;
-        return new PreferredLeaderSweep(now.steady()::contains);
+        return new PreferredLeaderSweep(now.steady()::contains, now.onProbation());
     }
 }

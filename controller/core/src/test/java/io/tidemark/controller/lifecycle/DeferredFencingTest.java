@@ -2,8 +2,10 @@ package io.tidemark.controller.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metadata.record.UuidValues;
@@ -35,6 +37,24 @@ class DeferredFencingTest {
         fixture.runForMs(10_000);
         assertThat(clicks(0).leaderEpoch()).isZero();
         assertThat(fixture.partition(1).leader()).as("the only replica").isEqualTo(1);
+    }
+
+    @Test
+    void asyncTopicsReturnToABrokerThatHasFailedOnlyAfterItsProbation() {
+        start(ONLY_CLICKS);
+        brokers.getFirst().cutOff();
+        fixture.runForMs(13_000);
+        brokers.getFirst().goOn();
+        fixture.runForMs(1_000);
+        fixture.isr(1, 2, 3);
+        fixture.write(List.of(new PartitionChangeBuilder(CLICKS, 0, clicks(0)).isr(BrokerIds.of(1, 2, 3))
+                .toRecord().orElseThrow()));
+
+        fixture.runForMs(BrokerPatience.PROBATION_MS - 20_000);
+        assertThat(fixture.partition(0).leader()).isEqualTo(1);
+        assertThat(clicks(0).leader()).isEqualTo(2);
+        fixture.runForMs(40_000);
+        assertThat(clicks(0).leader()).isEqualTo(1);
     }
 
     @Test

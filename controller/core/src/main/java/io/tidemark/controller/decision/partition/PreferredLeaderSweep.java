@@ -1,6 +1,7 @@
 package io.tidemark.controller.decision.partition;
 
 import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -31,16 +32,22 @@ public final class PreferredLeaderSweep implements Sweep {
     private final PartitionWalk counting = new PartitionWalk();
     private final PartitionWalk moving = new PartitionWalk();
     private final IntPredicate isSteady;
+    private final Set<Integer> onProbation;
     private Set<Integer> outOfBalance = Set.of();
     private int moved;
     private boolean done;
 
     public PreferredLeaderSweep() {
-        this(_ -> true);
+        this(_ -> true, Set.of());
     }
 
-    /** Creates a sweep that elects only the brokers that are steady. */
-    public PreferredLeaderSweep(IntPredicate isSteady) {
+    /**
+     * Creates a sweep that elects only the brokers that are steady.
+     *
+     * @param onProbation brokers that get no async topics, whose writers would lose records at another failure
+     */
+    public PreferredLeaderSweep(IntPredicate isSteady, Set<Integer> onProbation) {
+        this.onProbation = onProbation;
         this.isSteady = isSteady;
     }
 
@@ -50,7 +57,8 @@ public final class PreferredLeaderSweep implements Sweep {
             return count(image, context);
         PartitionDecisions partitions = new PartitionDecisions(image, context);
         List<MetadataRecord> records = moving.step(image.topics(), context,
-                (topic, partition, was) -> visit(partitions, topic, partition, was));
+                (topic, partition, was) -> isWithheld(image, topic, was) ? null
+                        : visit(partitions, topic, partition, was));
         moved += records.size();
         done = moving.isAtEnd();
         return records;
@@ -80,6 +88,18 @@ public final class PreferredLeaderSweep implements Sweep {
                 found.add(id);
         });
         return found;
+    }
+
+    /** The writers may not have reached the present leader yet, so what the preferred one has reported counts too. */
+    private boolean isWithheld(ClusterImage image, TopicImage topic, PartitionImage partition) {
+        return onProbation.contains(partition.preferredLeader())
+                && (isAsyncOn(image, partition.leader(), topic)
+                        || isAsyncOn(image, partition.preferredLeader(), topic));
+    }
+
+    private static boolean isAsyncOn(ClusterImage image, int brokerId, TopicImage topic) {
+        BrokerImage broker = image.brokers().broker(brokerId);
+        return broker != null && broker.isAsyncTopic(topic.id());
     }
 
     private @Nullable MetadataRecord visit(PartitionDecisions partitions, TopicImage topic, int partition,

@@ -29,6 +29,6 @@ record PendingProduce(ProduceRequest request, ProduceResult success, int leaderE
 
     void fail(ProduceResult result) {
         request.listener().failedAfterAppend(result,
-                new UncommittedBatch(leaderEpoch, success, deadlineMs()));
+                new UncommittedBatch(leaderEpoch, success, sinceMs, deadlineMs()));
     }
 }

@@ -43,6 +43,8 @@ final class InDoubtWrites {
     static final int MAX_WAIT_MS = 2_000;
     /** The most writes that wait; a further one fails at once. */
     static final int MAX_WRITES = 10_000;
+    /** An old producer's write that has waited for replication this long is not resolved. */
+    static final int MAX_OLD_PRODUCER_DELAY_MS = 1_000;
     static final int POLL_MS = 20;
     /** The time for clients to read their responses before a stopping broker closes their connections. */
     static final int LINGER_MS = 100;
@@ -80,10 +82,19 @@ final class InDoubtWrites {
         shard.requireOwner(this);
         InDoubtWrite write = new InDoubtWrite(partition, batch, failure, listener,
                 Math.min(batch.deadlineMs(), clock.monotonicMs() + MAX_WAIT_MS));
-        if (writes.size() < MAX_WRITES && mayWait(write) && schedulePoll(0))
+        if (writes.size() < MAX_WRITES && !wouldMislead(write) && mayWait(write) && schedulePoll(0))
             writes.add(write);
         else
             listener.answered(failure);
+    }
+
+    /**
+     * After a success, kafkajs would learn of the new leader only from the error of its next send, and omit that one's records
+     * from its retry. After a long wait, that send holds the application's whole backlog.
+     */
+    private boolean wouldMislead(InDoubtWrite write) {
+        return write.listener().isLostOnFailover()
+                && clock.monotonicMs() - write.batch().sinceMs() >= MAX_OLD_PRODUCER_DELAY_MS;
     }
 
     private boolean mayWait(InDoubtWrite write) {

@@ -282,6 +282,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     private void endYield() {
         flow = Flow.PAUSED;
         regulate();
+        if (phase == Phase.DRAINING && !mustDrain())
+            end();
     }
 
     // ---- flow control
@@ -475,9 +477,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
             end();
     }
 
-    /** A client that wants no response may disconnect while its requests wait. */
+    /** A client that wants no response may disconnect while its requests wait, even before its first write is seen. */
     private boolean mustDrain() {
-        return memory.isWriter() || mute.isActive() || holds > 0;
+        return memory.isWriter() || mute.isActive() || holds > 0 || flow == Flow.YIELDING;
     }
 
     @Override

@@ -155,6 +155,24 @@ class StandbyTest {
     }
 
     @Test
+    void firstWriteOfAClientThatHasLeftIsHandledAfterALongTurn() throws Exception {
+        try (RawClient client = network.client()) {
+            exchange(client);
+            blockShard();
+            client.send(RawClient.frame(ApiKeys.METADATA, (short) 1, 1, new MetadataRequestData()));
+            client.send(RawClient.frame(ApiKeys.PRODUCE, (short) 3, 2, new ProduceRequestData()));
+        }
+        network.sender = _ -> {
+            long endNanos = System.nanoTime() + NetLimits.LONG_TURN_NANOS;
+            while (System.nanoTime() <= endNanos) Thread.onSpinWait();
+        };
+        blocked.releaseAll();
+        Waits.until("it is closed", () -> network.ended.get() == 1);
+        assertThat(network.requests).extracting(each -> each.request().header().requestApiKey())
+                .endsWith(ApiKeys.PRODUCE.id);
+    }
+
+    @Test
     void evictedConnectionIsClosedIfItsClientKeepsItOpen() throws Exception {
         try (RawClient client = network.client()) {
             exchange(client);
@@ -186,6 +204,8 @@ class StandbyTest {
             send(waiting);
             evict(false);
             assertThat(waiting.isClosed()).isTrue();
+            // The idle client must not begin a request before the standby has looked at it.
+            CompletableFuture.runAsync(() -> {}, network.hosts.standby()).join();
             exchange(idle);
         }
     }

@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.call.LogEndReport;
+import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
@@ -141,7 +142,7 @@ public final class SimulatedController {
                 .filter(each -> each.getValue().kind.compareTo(Kind.FENCE) >= 0)
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
         return new DecisionContext(0, random, config, leaving, new StepSize(1 + random.nextInt(2), 3))
-                .with(logEnds);
+                .with(BrokerReports.of(logEnds));
     }
 
     /** Starts a sweep, unless another one of the same or higher precedence is in progress for that broker. */

@@ -17,6 +17,7 @@ import io.tidemark.controller.active.Role.Active;
 import io.tidemark.controller.active.Role.Claiming;
 import io.tidemark.controller.active.Role.Standby;
 import io.tidemark.controller.active.RunningSweeps.Running;
+import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
@@ -463,6 +464,6 @@ public final class QuorumController implements QuorumListener {
 
     private DecisionContext context() {
         return new DecisionContext(clock.wallMs(), randomness, config, sweeps.leaving(),
-                controllerLimits.stepSize()).with(logEnds).limitedBy(capacities).avoiding(stalled.get());
+                controllerLimits.stepSize()).with(new BrokerReports(logEnds, capacities, stalled.get()));
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The registered brokers that get no new replicas (KIP-1066). */
 public record CordonedBrokers(Set<Integer> ids) {
     public static CordonedBrokers of(ClusterImage image, DecisionContext context) {
-        return of(image, context.config(), context.capacities());
+        return of(image, context.config(), context.reports().capacities());
     }
 
     public static CordonedBrokers of(ClusterImage image, NodeConfig file, ReplicaCapacities reported) {

@@ -19,73 +19,53 @@ import java.util.Set;
  * @param quota of the client that made the request
  * @param principal that the request is made for, such as User:alice; empty for the cluster itself
  * @param attempts a random number for each attempt of the request, this one last; empty if it is never repeated
- * @param logEnds for elections among replicas that may all lack records
- * @param capacities limit the replicas that a request may add to each broker
+ * @param reports of the brokers
  * @param policies may refuse new topics and changes of configs
- * @param stalled brokers that are doing so much worse than others that they would lose a new partition at once
  */
 public record DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
-        StepSize stepSize, PartitionQuota quota, String principal, List<Long> attempts,
-        ReportedLogEnds logEnds,
-        ReplicaCapacities capacities, PolicyVerdicts policies, Set<Integer> stalled) {
+        StepSize stepSize, PartitionQuota quota, String principal, List<Long> attempts, BrokerReports reports,
+        PolicyVerdicts policies) {
     public DecisionContext {
         leaving = Set.copyOf(leaving);
         attempts = List.copyOf(attempts);
-        stalled = Set.copyOf(stalled);
     }
 
     /** Creates a context of the cluster itself, without a quota. */
     public DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
             StepSize stepSize) {
         this(nowMs, randomness, config, leaving, stepSize, PartitionQuota.UNLIMITED, "", List.of(),
-                ReportedLogEnds.NONE, ReplicaCapacities.NONE, PolicyVerdicts.NONE, Set.of());
+                BrokerReports.NONE, PolicyVerdicts.NONE);
     }
 
     /** Returns the same context with the quota of a client. */
     public DecisionContext with(PartitionQuota ofClient) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal,
-                attempts, logEnds,
-                capacities, policies, stalled);
+                attempts,
+                reports, policies);
     }
 
     /** Returns the same context for a request of a principal. */
     public DecisionContext forPrincipal(String client) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, client, attempts,
-                logEnds,
-                capacities, policies, stalled);
+                reports, policies);
     }
 
     /** Returns the same context for a request that may be repeated. */
     public DecisionContext withAttempts(List<Long> numbers) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, numbers,
-                logEnds,
-                capacities, policies, stalled);
+                reports, policies);
     }
 
     /** Returns the same context with the reports of brokers. */
-    public DecisionContext with(ReportedLogEnds reported) {
+    public DecisionContext with(BrokerReports reported) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
-                reported,
-                capacities, policies, stalled);
-    }
-
-    /** Returns the same context with the capacities of brokers. */
-    public DecisionContext limitedBy(ReplicaCapacities reported) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
-                logEnds,
-                reported, policies, stalled);
+                reported, policies);
     }
 
     /** Returns the same context with the verdicts of policies. */
     public DecisionContext checkedBy(PolicyVerdicts verdicts) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
-                logEnds, capacities, verdicts, stalled);
-    }
-
-    /** Returns the same context with the brokers that are stalled. */
-    public DecisionContext avoiding(Set<Integer> brokers) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
-                logEnds, capacities, policies, brokers);
+                reports, verdicts);
     }
 
     /** Returns whether a broker can be elected, or added to an ISR by a leader. */

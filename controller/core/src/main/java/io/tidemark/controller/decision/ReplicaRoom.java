@@ -28,7 +28,7 @@ public final class ReplicaRoom {
 
     public ReplicaRoom(ClusterImage image, DecisionContext context) {
         topics = image.topics();
-        capacities = context.capacities();
+        capacities = context.reports().capacities();
         cordoned = CordonedBrokers.of(image, context).ids();
     }
 

@@ -220,7 +220,8 @@ class ReplicaRoomTest {
     private <Q extends ApiMessage, R extends ApiMessage> R decide(Decision<Q, R> decision, Q request) {
         ControllerResult<R> result = decision.decide(image, request,
                 ClusterImages.context(image.endOffset(), Set.of())
-                        .limitedBy(id -> capacities.getOrDefault(id, ReplicaCapacities.UNLIMITED)));
+                        .with(BrokerReports
+                                .of(id -> capacities.getOrDefault(id, ReplicaCapacities.UNLIMITED))));
         image = ClusterImages.replayed(image, result.records());
         return result.response();
     }

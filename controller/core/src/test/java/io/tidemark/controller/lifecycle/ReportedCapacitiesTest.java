@@ -38,7 +38,7 @@ class ReportedCapacitiesTest {
         fixture.runForMs(HeartbeatingBroker.HEARTBEAT_MS + 10);
         AtomicInteger capacity = new AtomicInteger(-1);
         fixture.controllers().submit((_, context) -> {
-            capacity.set(context.capacities().of(1));
+            capacity.set(context.reports().capacities().of(1));
             return ControllerResult.withoutRecords("read");
         });
         return capacity.get();

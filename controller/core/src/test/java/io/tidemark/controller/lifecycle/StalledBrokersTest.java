@@ -118,7 +118,7 @@ class StalledBrokersTest {
         fixture.runForMs(ms);
         AtomicReference<Set<Integer>> avoided = new AtomicReference<>();
         fixture.controllers().submit((_, context) -> {
-            avoided.set(context.stalled());
+            avoided.set(context.reports().stalled());
             return ControllerResult.withoutRecords("read");
         });
         return avoided.get();

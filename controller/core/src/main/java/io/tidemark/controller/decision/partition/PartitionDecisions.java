@@ -22,7 +22,7 @@ final class PartitionDecisions {
 
     PartitionDecisions(ClusterImage image, DecisionContext context, ReplicaEligibility eligibility) {
         this.image = image;
-        this.logEnds = context.logEnds();
+        this.logEnds = context.reports().logEnds();
         this.eligibility = eligibility;
         configs = new TopicReplicationConfig.ByTopic(image, context.config());
     }

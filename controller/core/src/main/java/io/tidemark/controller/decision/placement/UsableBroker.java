@@ -22,8 +22,9 @@ public record UsableBroker(int id, String rack, boolean ready) {
             candidates.add(new UsableBroker(broker.id(), broker.rack().orElse(""),
                     context.mayLead(image, broker.id())));
         candidates.removeIf(each -> cordoned.contains(each.id()));
-        if (candidates.stream().anyMatch(each -> each.ready && !context.stalled().contains(each.id)))
-            candidates.replaceAll(each -> context.stalled().contains(each.id)
+        if (candidates.stream()
+                .anyMatch(each -> each.ready && !context.reports().stalled().contains(each.id)))
+            candidates.replaceAll(each -> context.reports().stalled().contains(each.id)
                     ? new UsableBroker(each.id, each.rack, false) : each);
         return candidates;
     }

@@ -95,7 +95,8 @@ sealed interface NewPartitions {
             if (context.mayLead(image, replicas.get(i)))
                 event.addIsr(replicas.get(i));
         }
-        int leader = event.getIsrList().stream().filter(each -> !context.stalled().contains(each)).findFirst()
+        int leader = event.getIsrList().stream().filter(each -> !context.reports().stalled().contains(each))
+                .findFirst()
                 .orElse(event.getIsr(0));
         return MetadataRecord.newBuilder().setPartitionCreated(event.setLeader(leader)).build();
     }

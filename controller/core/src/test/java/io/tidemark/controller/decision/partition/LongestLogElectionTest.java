@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.controller.call.EpochEnd;
 import io.tidemark.controller.call.LogEnd;
 import io.tidemark.controller.call.LogEndReport;
+import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.Sweep;
 import io.tidemark.controller.lifecycle.LogEndReports;
 import io.tidemark.sim.SimulatedScheduler;
@@ -161,7 +162,7 @@ class LongestLogElectionTest {
     private void elect() {
         Sweep sweep = UncleanElectionSweep.ofAllTopics();
         while (!sweep.isDone())
-            cluster.apply(sweep.step(cluster.image, cluster.context().with(reports)));
+            cluster.apply(sweep.step(cluster.image, cluster.context().with(BrokerReports.of(reports))));
     }
 
     private void report(int broker, LogEnd.Builder end) {

@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.controller.call.LogEnd;
 import io.tidemark.controller.call.LogEndReport;
+import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.Sweep;
 import io.tidemark.controller.decision.config.AlterConfigs;
 import io.tidemark.controller.lifecycle.LogEndReports;
@@ -142,11 +143,11 @@ class RecoveredLogsTest {
     private void elect() {
         Sweep sweep = UncleanElectionSweep.ofAllTopics();
         while (!sweep.isDone())
-            cluster.apply(sweep.step(cluster.image, cluster.context().with(reports)));
+            cluster.apply(sweep.step(cluster.image, cluster.context().with(BrokerReports.of(reports))));
     }
 
     private void electUnclean() {
-        Elections elections = new Elections(cluster.image, cluster.context().with(reports),
+        Elections elections = new Elections(cluster.image, cluster.context().with(BrokerReports.of(reports)),
                 ElectionType.UNCLEAN);
         elections.elect(cluster.image.topics().topic(TOPIC), "t", 0);
         cluster.apply(elections.records());

@@ -17,6 +17,7 @@ import io.tidemark.common.metadata.record.PastDeletion;
 import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
@@ -130,7 +131,8 @@ class ChangeDeletedTopicTest {
         delete("orders");
         assertThat(change(request().setUndeleteAs("orders").setValidateOnly(true))).isEmpty();
         assertThat(ChangeDeletedTopic
-                .decide(image, request().setUndeleteAs("orders").build(), context.limitedBy(_ -> 0))
+                .decide(image, request().setUndeleteAs("orders").build(),
+                        context.with(BrokerReports.of(_ -> 0)))
                 .response().getError()).contains("memory for 0 more");
         image = image.replay(Events.topic(new Uuid(9, 9), "orders"));
 

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.ClusterImages;
+import io.tidemark.controller.decision.ReplicaCapacities;
+import io.tidemark.controller.decision.ReportedLogEnds;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -51,7 +54,8 @@ class NewPartitionsTest {
     private static Iterable<PartitionImage> create(CreatableTopic topic, Set<Integer> stalled) {
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(topic.setName("t"));
-        var result = new CreateTopics().decide(THREE, request, ClusterImages.context().avoiding(stalled));
+        BrokerReports reports = new BrokerReports(ReportedLogEnds.NONE, ReplicaCapacities.NONE, stalled);
+        var result = new CreateTopics().decide(THREE, request, ClusterImages.context().with(reports));
         return ClusterImages.topic(ClusterImages.replayed(THREE, result.records()), "t").partitions();
     }
 }

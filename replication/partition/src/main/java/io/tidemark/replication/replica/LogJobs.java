@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The background jobs of a replica's log, and the rules about which may run at the same time:
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the shard.
  */
 public final class LogJobs {
+    private static final Logger LOG = LoggerFactory.getLogger(LogJobs.class);
+
     /** The replica that uses the log between and beside the jobs. Called on the shard. */
     public interface Owner {
         /** Returns whether the replica has ended, so that no job may begin. */
@@ -141,7 +145,12 @@ public final class LogJobs {
      * @param whenTruncated runs unless the disk fails or the jobs are stopped
      */
     public void truncateTo(long offset, Runnable whenTruncated) {
-        truncate(loan -> loan.truncateTo(offset), whenTruncated);
+        long end = local.log().logEndOffset();
+        truncate(loan -> {
+            loan.truncateTo(offset);
+            if (offset < end)
+                LOG.info("Truncated {} from offset {} to {}", local.id(), end, offset);
+        }, whenTruncated);
     }
 
     /**

@@ -10,11 +10,13 @@ import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.replica.LogJobs;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.LeaderResponse;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.sim.DiskOperation;
+import io.tidemark.sim.LoggedLines;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +24,13 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class FollowerTest {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+    @RegisterExtension
+    final LoggedLines logged = new LoggedLines(LogJobs.class);
 
     private OneReplica it = new OneReplica();
 
@@ -88,6 +94,7 @@ class FollowerTest {
         diverged(new EpochEndOffset(1, 2));
         assertThat(it.log.logEndOffset()).isEqualTo(2);
         assertThat(next()).isEqualTo(new FetchPosition(3, 2, 2, 1, 0));
+        assertThat(logged.messages()).singleElement().asString().matches("Truncated \\S+ from offset 3 to 2");
     }
 
     @Test

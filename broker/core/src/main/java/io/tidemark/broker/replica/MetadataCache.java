@@ -29,6 +29,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     private final @Nullable ControllerContact contact;
     private final Set<TopicIdPartition> staleLeaders = ConcurrentHashMap.newKeySet();
     private final RecentAsyncWrites asyncWrites = new RecentAsyncWrites();
+    private final PauseDetector pauses = new PauseDetector();
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile TopicSettings settings;
     private volatile long stuckMs;
@@ -78,6 +79,16 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     @Override
     public boolean mayLackElections() {
         return contact != null && contact.isSessionHalfOver();
+    }
+
+    @Override
+    public boolean wasPaused(long withinMs, long nowMs) {
+        return pauses.wasPaused(withinMs, nowMs);
+    }
+
+    /** Records that this process is not paused. Called several times a second. */
+    public void reportRunning(long nowMs) {
+        pauses.reportRunning(nowMs);
     }
 
     /** Records that a follower's fetch has arrived, which may wait for {@code maxWaitMs}. */

@@ -78,6 +78,7 @@ final class StallMonitor implements StallSource {
 
     /** Checks the shards from now on. Heartbeats would not do, since they pause while no controller responds. */
     void watchShards(Shard own) {
+        images.reportRunning(clock.monotonicMs());
         network.setAnyShardStuck(shards.check() > 0);
         images.setReplacedWhileStuck(evictions.get() > 0);
         own.schedule(CHECK_INTERVAL_MS, () -> watchShards(own));

@@ -105,6 +105,17 @@ class StallMonitorTest {
     }
 
     @Test
+    void leadersLearnOfAGapBetweenTheChecks() {
+        monitor.watchShards(idleTimers);
+        clock.advanceMs(250);
+        monitor.watchShards(idleTimers);
+        assertThat(images.wasPaused(60_000, clock.monotonicMs())).isFalse();
+        clock.advanceMs(14_000);
+        monitor.watchShards(idleTimers);
+        assertThat(images.wasPaused(60_000, clock.monotonicMs())).isTrue();
+    }
+
+    @Test
     void connectionsAvoidTheShardsWithoutAnyHeartbeatAndRequestsOnlyAfterAReplacement()
             throws InterruptedException {
         monitor.watchShards(idleTimers);

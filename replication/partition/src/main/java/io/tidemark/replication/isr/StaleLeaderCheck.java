@@ -50,12 +50,15 @@ final class StaleLeaderCheck {
 
     /**
      * Returns whether the controllers and all other members of the ISR have recently become silent. That shows before
-     * one of those members can be elected.
+     * one of those members can be elected. A broker that was paused must assume so: the fetches that it reads may be
+     * from before the pause, and it has only just begun to ask the controllers.
      */
     boolean isRecentlyCutOff(BrokerIds isr) {
         if (isr.size() < 2 || !context.cluster().mayLackElections())
             return false;
         long nowMs = context.nowMs();
+        if (context.cluster().wasPaused(ReplicationLimits.SHORT_OUTAGE_MS, nowMs))
+            return true;
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress each = followers.get(i);
             if (isr.contains(each.brokerId()) && each.lastSeenMs() > nowMs - context.limits().quickLagMs())

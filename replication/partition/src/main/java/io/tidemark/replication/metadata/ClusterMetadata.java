@@ -49,6 +49,15 @@ public interface ClusterMetadata {
     }
 
     /**
+     * Returns whether this process has resumed from a pause within the last {@code withinMs}.
+     *
+     * @param nowMs in milliseconds of the monotonic clock
+     */
+    default boolean wasPaused(long withinMs, long nowMs) {
+        return false;
+    }
+
+    /**
      * Returns whether the controllers have answered any request that this broker sent at this time or later. A broker
      * that gets no responses from them may miss its followers' fetches for the same reason.
      *

@@ -36,11 +36,14 @@ final class DelayedAcks {
             produce.succeed();
     }
 
-    /** Acknowledges the oldest requests as far as their timeouts are over, and all if the leader is no longer cut off. */
-    void release() {
-        while (!delayed.isEmpty()
-                && (!isr.isRecentlyCutOff() || delayed.getFirst().deadlineMs() <= context.nowMs()))
+    /** Acknowledges the requests that are committed or whose timeouts are over, and all if the leader is no longer cut off. */
+    void release(long highWatermark) {
+        while (!delayed.isEmpty() && (isDue(delayed.getFirst(), highWatermark) || !isr.isRecentlyCutOff()))
             delayed.removeFirst().succeed();
+    }
+
+    private boolean isDue(PendingProduce produce, long highWatermark) {
+        return produce.requiredOffset() <= highWatermark || produce.deadlineMs() <= context.nowMs();
     }
 
     /** Makes the clients send their records to the next leader. */

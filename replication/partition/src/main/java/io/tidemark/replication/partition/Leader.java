@@ -263,7 +263,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         trimCopyBelow(highWatermark);
         gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
         produces.complete(highWatermark);
-        appends.delayedAcks().release();
+        appends.delayedAcks().release(highWatermark);
         fetches.wake();
         return true;
     }
@@ -412,7 +412,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         advanceHighWatermark();
         deletes.check();
         isr.checkLag();
-        appends.delayedAcks().release();
+        appends.delayedAcks().release(local.log().highWatermark());
         recheckGate();
     }
 

@@ -53,6 +53,30 @@ class DelayedAcksTest {
     }
 
     @Test
+    void leaderThatWasReplacedDuringItsPauseSendsTheWriterOn() {
+        ProduceResults write = writeAfterPause();
+        it.follow(2, 2);
+        assertThat(write.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void replicatedWriteAfterAPauseIsAcknowledgedWithoutControllers() {
+        ProduceResults write = writeAfterPause();
+        it.followerFetches(2, 1, 1);
+        it.followerFetches(3, 1, 1);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void lastBrokerContinuesTwelveSecondsAfterItsPause() {
+        writeAfterPause();
+        checkAfterMs(12_000);
+        assertThat(it.produce(1).isWaiting()).isTrue();
+        checkAfterMs(1);
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
     void nothingIsDelayedWhileAMemberFetches() {
         cutOff(1, 2, 3);
         it.followerFetches(2, 0, 1);
@@ -98,6 +122,17 @@ class DelayedAcksTest {
         cutOff(1, 2, 3);
         ProduceResults write = it.produce(1);
         checkAfterMs(250);
+        assertThat(write.isWaiting()).isTrue();
+        return write;
+    }
+
+    /** The leader first reads a fetch that has waited in its socket. */
+    private ProduceResults writeAfterPause() {
+        cutOff(1, 2, 3);
+        it.passMs(14_000);
+        it.resumedMs = it.nowMs();
+        it.followerFetches(2, 0, 1);
+        ProduceResults write = it.produce(1);
         assertThat(write.isWaiting()).isTrue();
         return write;
     }

@@ -98,6 +98,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     boolean isSessionExpired;
     boolean mayLackElections;
     long answeredMs = Long.MAX_VALUE;
+    long resumedMs = Long.MIN_VALUE;
     boolean isLeaderStale;
     boolean isLedByAnother;
     int asyncReports;
@@ -260,6 +261,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(scheduler.clock().monotonicNanos());
+    }
+
+    @Override
+    public boolean wasPaused(long withinMs, long nowMs) {
+        return resumedMs >= nowMs - withinMs;
     }
 
     @Override

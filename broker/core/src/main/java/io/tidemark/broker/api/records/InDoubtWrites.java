@@ -34,9 +34,10 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches without a producer id that were waiting for replication when their leader was replaced. The new leader
- * usually has many of them, and would store their retries again. So it is asked where the old epoch ends in its log.
- * A batch before that end succeeds once the high watermark has passed it; any other fails. Owned by the shard.
+ * The batches that were waiting for replication when their leader was replaced, and for which a needless error does
+ * harm: the retry of one without a producer id is stored again, and {@linkplain OldProducers old producers} may not retry.
+ * The new leader usually has many of them, so it is asked where the old epoch ends in its log. A batch before that end
+ * succeeds once the high watermark has passed it; any other fails. Owned by the shard.
  */
 final class InDoubtWrites {
     /** How long a write waits for the new leader. It delays the later responses of its connection meanwhile. */

@@ -38,6 +38,7 @@ final class PartitionAppend implements ProduceListener {
     private ValidatedAppends.@Nullable BatchFindings findings;
     private @Nullable RecordChecks earlyChecks;
     private @Nullable InDoubtWrites inDoubt;
+    private boolean isDuplicatedByRetry;
 
     /**
      * Creates an append that is open if the batch is valid, and refused otherwise.
@@ -74,6 +75,10 @@ final class PartitionAppend implements ProduceListener {
     /** Sets where the result is counted. Called on the partition's shard. */
     void countIn(TopicTraffic counts) {
         traffic = counts;
+    }
+
+    void markAsDuplicatedByRetry() {
+        isDuplicatedByRetry = true;
     }
 
     /** Has the next leader asked for the batch if this one is replaced before the commit. Called on the partition's shard. */
@@ -161,7 +166,7 @@ final class PartitionAppend implements ProduceListener {
 
     @Override
     public boolean isDuplicatedByRetry() {
-        return inDoubt != null;
+        return isDuplicatedByRetry;
     }
 
     @Override

@@ -229,9 +229,11 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         }
         append.countIn(partition.traffic());
         if (risksDuplicate(append, body)) {
-            append.resolveDoubtsIn(Objects.requireNonNull(inDoubt.get(on)));
+            append.markAsDuplicatedByRetry();
             append.connection().setFollowerRoundTripMs(partition.followerRoundTripMs());
         }
+        if (append.isDuplicatedByRetry() || append.isLostOnFailover())
+            append.resolveDoubtsIn(Objects.requireNonNull(inDoubt.get(on)));
         switch (check(on, partition, append)) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,
                     AppendOrigin.CLIENT, body.acks(), body.timeoutMs(), ProduceRequest.ANY_EPOCH, append));

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -46,6 +47,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Expects the responses that Kafka returns. */
 class ProduceApiTest {
+    private static final short OLD_VERSION = 7;
+
     @TempDir
     private Path root;
     private TestBroker broker;
@@ -291,8 +294,28 @@ class ProduceApiTest {
                 .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    /** Returns the results of two batches, of which the next leader has only the first. */
+    /** After an error, kafkajs would use the sequence of the stored batch for other records, and fail from then on. */
+    @Test
+    void committedBatchOfAnOldIdempotentProducerIsAcknowledged() throws Exception {
+        assertThat(writeTwiceAndReassign(List.of(TestBroker.OTHER, TestBroker.SELF), OLD_VERSION,
+                producer -> idempotent(producer, 0, 0)))
+                .containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void otherIdempotentProducersRetryAtOnce() throws Exception {
+        assertThat(writeTwiceAndReassign(List.of(TestBroker.OTHER, TestBroker.SELF), BY_ID_VERSION,
+                producer -> idempotent(producer, 0, 0)))
+                .containsExactly(Errors.NOT_LEADER_OR_FOLLOWER, Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
     private List<Errors> writeTwiceAndReassign(List<Integer> replicas) throws Exception {
+        return writeTwiceAndReassign(replicas, BY_ID_VERSION, _ -> records(T0));
+    }
+
+    /** Returns the results of the batches of two producers, of which the next leader has only the first. */
+    private List<Errors> writeTwiceAndReassign(List<Integer> replicas, short produceVersion,
+            IntFunction<MemoryRecords> batchOf) throws Exception {
         Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
         broker.setOnTopic("two", "min.insync.replicas", "2");
         try (TestBroker next = new TestBroker(Files.createDirectory(root.resolve("next")));
@@ -300,7 +323,7 @@ class ProduceApiTest {
                 RawClient second = broker.connect()) {
             next.topicElsewhere("t");
             assertThat(next.topic("two", 1)).isEqualTo(two);
-            write(next, BY_ID_VERSION, "two", two, 0, records(T0));
+            write(next, BY_ID_VERSION, "two", two, 0, batchOf.apply(1));
             next.reassign(two, List.of(TestBroker.SELF));
             next.sendAndReceive(ApiKeys.FETCH, ApiKeys.FETCH.latestVersion(), new FetchRequestData());
             broker.peers = (_, version, request, _, callback) -> {
@@ -310,15 +333,15 @@ class ProduceApiTest {
                     throw new UncheckedIOException(e);
                 }
             };
-            byte[] write = broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
-                    produce(-1, to("two", two, part(0, records(T0)))));
-            first.send(write);
+            IntFunction<byte[]> write = producer -> broker.frame(ApiKeys.PRODUCE, produceVersion,
+                    produce(-1, to("two", two, part(0, batchOf.apply(producer)))));
+            first.send(write.apply(1));
             Waits.until("the first is appended", () -> broker.endOf("two", 0) == 1);
-            second.send(write);
+            second.send(write.apply(2));
             Waits.until("both are appended", () -> broker.endOf("two", 0) == 2);
             broker.reassign(two, replicas);
-            return List.of(error(only(broker.receive(first, ApiKeys.PRODUCE, BY_ID_VERSION))),
-                    error(only(broker.receive(second, ApiKeys.PRODUCE, BY_ID_VERSION))));
+            return List.of(error(only(broker.receive(first, ApiKeys.PRODUCE, produceVersion))),
+                    error(only(broker.receive(second, ApiKeys.PRODUCE, produceVersion))));
         }
     }
 

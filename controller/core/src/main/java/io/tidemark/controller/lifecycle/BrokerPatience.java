@@ -19,6 +19,9 @@ final class BrokerPatience {
     /** No session is extended beyond this, which is Kafka's default. */
     static final int MAX_SESSION_MS = 9_000;
 
+    /** Kafka's controllers take up to this long to replace a silent active one, and only then begin new sessions. */
+    static final int KAFKA_ELECTION_MS = 3_000;
+
     /**
      * For how long a stalled broker keeps its async topics. This is librdkafka's delivery timeout, the longest of the usual
      * clients. After it they all discard records, so waiting loses more than a new leader does.
@@ -112,9 +115,15 @@ final class BrokerPatience {
         return Math.min(busyMs + flappingMs, Math.max(0, MAX_SESSION_MS - sessionMs));
     }
 
-    /** Returns for how long a silent broker keeps the leadership of its async topics. */
-    long asyncSessionMs() {
-        return isSessionConfigured ? sessionMs : AsyncTopicsField.SESSION_MS;
+    /**
+     * Returns for how long a silent broker keeps the leadership of its async topics.
+     *
+     * @param isSilentSinceElection whether this controller has had no heartbeat from it
+     */
+    long asyncSessionMs(boolean isSilentSinceElection) {
+        if (isSessionConfigured)
+            return sessionMs;
+        return AsyncTopicsField.SESSION_MS + (isSilentSinceElection ? KAFKA_ELECTION_MS : 0);
     }
 
     /** Returns whether a broker that has been stalled for this long keeps those topics while its others move. */

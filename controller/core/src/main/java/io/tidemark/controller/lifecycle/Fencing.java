@@ -47,6 +47,7 @@ final class Fencing {
     private final FormerController former;
     private final BrokerPatience patience;
     private Shard.@Nullable Timer nextCheck;
+    private long activeSinceNanos;
 
     Fencing(Shard shard, Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker,
             BrokerSweeps sweeps, PortProbeQueue probes, FormerController former, BrokerPatience patience) {
@@ -67,6 +68,7 @@ final class Fencing {
      */
     void begin(ClusterImage image) {
         long now = clock.monotonicNanos();
+        activeSinceNanos = now;
         List<BrokerImage> silentForLongestFirst = image.brokers().all().stream()
                 .filter(each -> !each.isFenced())
                 .sorted(Comparator.comparingLong(each -> lastContactNanos(each, now))).toList();
@@ -123,7 +125,8 @@ final class Fencing {
     private boolean deferFencing(BrokerHeartbeatState state) {
         BrokerImage broker = controller.newest().brokers().broker(state.brokerId());
         long now = clock.monotonicNanos();
-        long longerNanos = TimeUnit.MILLISECONDS.toNanos(patience.asyncSessionMs());
+        long longerMs = patience.asyncSessionMs(state.contactNanos() <= activeSinceNanos);
+        long longerNanos = TimeUnit.MILLISECONDS.toNanos(longerMs);
         if (broker == null || !broker.canLead() || !broker.hasAsyncTopics()
                 || now - state.contactNanos() >= longerNanos)
             return false;
@@ -133,15 +136,15 @@ final class Fencing {
         patience.onReplaced(broker.id());
         return sweeps.begin(Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
             if (outcome instanceof Outcome.Answered)
-                onRelieved(state, sweep.kept());
+                onRelieved(state, sweep.kept(), longerMs);
         });
     }
 
-    private void onRelieved(BrokerHeartbeatState state, int kept) {
+    private void onRelieved(BrokerHeartbeatState state, int kept, long sessionMs) {
         if (kept > 0)
             LOG.info(
                     "Broker {} is silent; it keeps {} partitions that have writers with acks 0 or 1 or an old client for up to {} ms",
-                    state.brokerId(), kept, patience.asyncSessionMs());
+                    state.brokerId(), kept, sessionMs);
         else if (state.isSuspected() && state.equals(tracker.find(state.brokerId(), state.brokerEpoch())))
             fenceSilent(state);
     }

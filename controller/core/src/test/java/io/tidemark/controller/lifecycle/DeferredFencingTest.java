@@ -86,6 +86,15 @@ class DeferredFencingTest {
     }
 
     @Test
+    void brokerThatFailsWithTheActiveControllerGetsTheTimeOfKafkasElectionToo() {
+        start(ONLY_CLICKS);
+        brokers.getFirst().cutOff();
+        fixture.leadAfterSilenceOf(1, 500);
+        fixture.runForMs(11_000);
+        assertThat(fixture.msUntilFenced(1)).isBetween(400L, 600L);
+    }
+
+    @Test
     void processThatEndsMeanwhileIsFencedAtOnce() {
         start(ONLY_CLICKS);
         brokers.getFirst().hang();

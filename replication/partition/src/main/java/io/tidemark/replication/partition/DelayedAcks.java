@@ -1,6 +1,7 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.replication.isr.IsrTracker;
+import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.ArrayDeque;
@@ -9,16 +10,23 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * The responses to requests with acks=1 that a leader delays while it is {@linkplain IsrTracker#isRecentlyCutOff cut
- * off}, unless the controllers know of such writers and wait for it. Another replica may be leading already, and then
- * these records will be truncated. A request fails only if the leader epoch ends first, so a leader that stays
- * causes neither errors nor duplicates. Bounded by {@link ReplicationLimits#maxWaitingProduces}. Owned by the shard;
- * ends with the leader epoch.
+ * off}, unless the controllers know of such writers and wait for it, and for a moment after a cut or a pause. Another
+ * replica may be leading already, and then these records will be truncated. A request fails only if the leader epoch
+ * ends first, so a leader that stays causes neither errors nor duplicates. Bounded by
+ * {@link ReplicationLimits#maxWaitingProduces}. Owned by the shard; ends with the leader epoch.
  */
 final class DelayedAcks {
+    /**
+     * The time for the metadata to arrive after a cut or a pause. The response to a heartbeat may come earlier and
+     * proves nothing: a broker can lose leaders without being fenced, and its node's controller may be outdated too.
+     */
+    static final int CATCH_UP_MS = 2_000;
+
     private final ReplicaContext context;
     private final TopicIdPartition partition;
     private final IsrTracker isr;
     private final ArrayDeque<PendingProduce> delayed = new ArrayDeque<>(0);
+    private long caughtUpByMs = Long.MIN_VALUE;
 
     DelayedAcks(ReplicaContext context, TopicIdPartition partition, IsrTracker isr) {
         this.context = context;
@@ -29,21 +37,32 @@ final class DelayedAcks {
     /** Responds to a written request with acks 0 or 1, now or later. */
     void acknowledge(PendingProduce produce) {
         if (produce.request().acks() == 1 && produce.request().origin() == AppendOrigin.CLIENT
-                && isr.isRecentlyCutOff() && !context.cluster().survivesShortOutage(partition)
-                && delayed.size() < context.limits().maxWaitingProduces())
+                && mayBeReplaced(produce.sinceMs()) && delayed.size() < context.limits().maxWaitingProduces())
             delayed.add(produce);
         else
             produce.succeed();
     }
 
-    /** Acknowledges the requests that are committed or whose timeouts are over, and all if the leader is no longer cut off. */
-    void release(long highWatermark) {
-        while (!delayed.isEmpty() && (isDue(delayed.getFirst(), highWatermark) || !isr.isRecentlyCutOff()))
-            delayed.removeFirst().succeed();
+    private boolean mayBeReplaced(long nowMs) {
+        ClusterMetadata cluster = context.cluster();
+        if (isr.isRecentlyCutOff() && !cluster.survivesShortOutage(partition)) {
+            caughtUpByMs = nowMs + CATCH_UP_MS;
+            return true;
+        }
+        boolean isCatchingUp = cluster.wasPaused(CATCH_UP_MS, nowMs)
+                || (nowMs < caughtUpByMs && !cluster.mayLackElections());
+        return isCatchingUp && isr.registration().isr().size() > 1;
     }
 
-    private boolean isDue(PendingProduce produce, long highWatermark) {
-        return produce.requiredOffset() <= highWatermark || produce.deadlineMs() <= context.nowMs();
+    /** Acknowledges the requests that are committed or whose timeouts are over, and all if the doubt has ended. */
+    void release(long highWatermark) {
+        if (delayed.isEmpty())
+            return;
+        long nowMs = context.nowMs();
+        boolean isInDoubt = mayBeReplaced(nowMs);
+        while (!delayed.isEmpty() && (!isInDoubt || delayed.getFirst().requiredOffset() <= highWatermark
+                || delayed.getFirst().deadlineMs() <= nowMs))
+            delayed.removeFirst().succeed();
     }
 
     /** Makes the clients send their records to the next leader. */

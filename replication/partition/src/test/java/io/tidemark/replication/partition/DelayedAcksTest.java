@@ -27,11 +27,34 @@ class DelayedAcksTest {
     }
 
     @Test
-    void writeIsAcknowledgedWhenTheControllersRespond() {
+    void writeIsAcknowledgedWhenTheControllersHaveHadTimeToSendAnElection() {
+        delayedWrite();
+        it.mayLackElections = false;
+        checkAfterMs(DelayedAcks.CATCH_UP_MS - 1);
+        ProduceResults write = it.produce(1);
+        assertThat(write.isWaiting()).isTrue();
+        checkAfterMs(1);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void electionThatArrivesAfterTheFirstHeartbeatSendsTheWriterOn() {
         ProduceResults write = delayedWrite();
         it.mayLackElections = false;
-        checkAfterMs(0);
-        assertThat(write.error()).isEqualTo(Errors.NONE);
+        checkAfterMs(250);
+        it.follow(2, 2);
+        assertThat(write.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void controllerThatWasPausedTooProvesNothing() {
+        it.survivesShortOutage = true;
+        it.lead(1, 1, 2, 3);
+        it.resumedMs = it.nowMs();
+        checkAfterMs(DelayedAcks.CATCH_UP_MS);
+        assertThat(it.produce(1).isWaiting()).isTrue();
+        checkAfterMs(1);
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
     }
 
     @Test
@@ -93,6 +116,7 @@ class DelayedAcksTest {
     @Test
     void nothingIsDelayedWithoutOtherMembers() {
         cutOff(1);
+        it.resumedMs = it.nowMs();
         assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
     }
 

@@ -20,7 +20,7 @@ final class BrokerPatience {
     static final int MAX_SESSION_MS = 9_000;
 
     /** Kafka's controllers take up to this long to replace a silent active one, and only then begin new sessions. */
-    static final int KAFKA_ELECTION_MS = 3_000;
+    static final long KAFKA_ELECTION_MS = 3_000;
 
     /**
      * For how long a stalled broker keeps its async topics. This is librdkafka's delivery timeout, the longest of the usual

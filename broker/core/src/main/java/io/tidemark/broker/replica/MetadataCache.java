@@ -199,10 +199,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     /** Returns whether a shard is stuck, and the controllers do not know the topic as async. */
     public boolean mayLoseLeadershipOf(Uuid topicId) {
-        if (stuckMs == 0)
-            return false;
-        BrokerImage self = image.brokers().broker(node.nodeId());
-        return self == null || !self.isAsyncTopic(topicId);
+        return stuckMs != 0 && !image.brokers().isAsyncTopic(topicId);
     }
 
     @Override
@@ -212,8 +209,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     /** As {@link #survivesShortOutage}, for the partitions of a topic that this broker leads. */
     public boolean keepsLeadershipOf(Uuid topicId) {
-        BrokerImage self = image.brokers().broker(node.nodeId());
-        return self != null && self.isAsyncTopic(topicId)
+        return image.brokers().isAsyncTopic(topicId)
                 && controllerSilentMs() < AsyncTopicsField.SESSION_MS + ControllerContact.TAKE_OVER_MS
                 && node.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) == ConfigSource.DEFAULT_CONFIG;
     }

@@ -164,9 +164,8 @@ final class StallMonitor implements StallSource {
     }
 
     private boolean keepsAsyncTopics(ClusterImage image, Set<Uuid> moved) {
-        BrokerImage self = image.brokers().broker(images.brokerId());
-        return self != null && !self.isFenced() && self.hasAsyncTopics()
-                && moved.stream().noneMatch(self::isAsyncTopic);
+        return isUnfenced(image) && image.brokers().hasAsyncTopics()
+                && moved.stream().noneMatch(image.brokers()::isAsyncTopic);
     }
 
     private boolean isUnfenced(ClusterImage image) {

@@ -127,7 +127,7 @@ final class Fencing {
         long now = clock.monotonicNanos();
         long longerMs = patience.asyncSessionMs(state.contactNanos() <= activeSinceNanos);
         long longerNanos = TimeUnit.MILLISECONDS.toNanos(longerMs);
-        if (broker == null || !broker.canLead() || !broker.hasAsyncTopics()
+        if (broker == null || !broker.canLead() || !controller.newest().brokers().hasAsyncTopics()
                 || now - state.contactNanos() >= longerNanos)
             return false;
         SilentBrokerSweep sweep = new SilentBrokerSweep(broker.id(), state.brokerEpoch(),

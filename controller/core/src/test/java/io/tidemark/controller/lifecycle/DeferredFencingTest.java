@@ -63,9 +63,18 @@ class DeferredFencingTest {
         brokers.getFirst().hang();
         fixture.runForMs(7_000);
         brokers.getFirst().goOn();
-        brokers.getFirst().reportAsyncTopics(AsyncTopics.getDefaultInstance());
+        brokers.forEach(each -> each.reportAsyncTopics(AsyncTopics.getDefaultInstance()));
         fixture.runForMs(1_000);
         assertThat(msFromCutToFencing()).isLessThan(1_600L);
+    }
+
+    @Test
+    void topicThatOnlyAnotherBrokerHasReportedStaysToo() {
+        start(ONLY_CLICKS);
+        brokers.getFirst().reportAsyncTopics(AsyncTopics.getDefaultInstance());
+        fixture.runForMs(1_000);
+        assertThat(fixture.broker(1).asyncTopics().getIdsList()).isEmpty();
+        assertThat(msFromCutToFencing()).isBetween(8_750L, 9_100L);
     }
 
     @Test
@@ -195,7 +204,7 @@ class DeferredFencingTest {
     void earlierMetadataLevelStoresNoTopics() {
         fixture.unfenced(1).reportAsyncTopics(ONLY_CLICKS);
         fixture.runForMs(2_000);
-        assertThat(fixture.broker(1).hasAsyncTopics()).isFalse();
+        assertThat(fixture.controllers().committed().brokers().hasAsyncTopics()).isFalse();
     }
 
     private void start(AsyncTopics topics) {

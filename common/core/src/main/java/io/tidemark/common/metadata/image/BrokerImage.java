@@ -108,11 +108,11 @@ public record BrokerImage(BrokerRegistered registration) {
         return registration.getAsyncTopics();
     }
 
-    public boolean hasAsyncTopics() {
+    boolean hasAsyncTopics() {
         return asyncTopics().getAll() || asyncTopics().getIdsCount() > 0;
     }
 
-    public boolean isAsyncTopic(Uuid topicId) {
+    boolean isAsyncTopic(Uuid topicId) {
         return asyncTopics().getAll() || Collections.binarySearch(asyncTopics().getIdsList(),
                 UuidValues.of(topicId), Comparator.comparing(UuidValues::toUuid)) >= 0;
     }

@@ -1,7 +1,6 @@
 package io.tidemark.controller.decision.partition;
 
 import io.tidemark.common.config.key.ReplicationKeys;
-import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -90,16 +89,8 @@ public final class PreferredLeaderSweep implements Sweep {
         return found;
     }
 
-    /** The writers may not have reached the present leader yet, so what the preferred one has reported counts too. */
     private boolean isWithheld(ClusterImage image, TopicImage topic, PartitionImage partition) {
-        return onProbation.contains(partition.preferredLeader())
-                && (isAsyncOn(image, partition.leader(), topic)
-                        || isAsyncOn(image, partition.preferredLeader(), topic));
-    }
-
-    private static boolean isAsyncOn(ClusterImage image, int brokerId, TopicImage topic) {
-        BrokerImage broker = image.brokers().broker(brokerId);
-        return broker != null && broker.isAsyncTopic(topic.id());
+        return onProbation.contains(partition.preferredLeader()) && image.brokers().isAsyncTopic(topic.id());
     }
 
     private @Nullable MetadataRecord visit(PartitionDecisions partitions, TopicImage topic, int partition,

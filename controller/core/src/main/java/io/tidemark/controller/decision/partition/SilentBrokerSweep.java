@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.partition;
 
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.BrokersImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Moves the leadership of a silent broker's partitions to other replicas, except for its {@linkplain
- * BrokerImage#asyncTopics async topics}: it may have acknowledged records of those that no other replica has. The broker
+ * Moves the leadership of a silent broker's partitions to other replicas, except for those of {@linkplain
+ * BrokersImage#isAsyncTopic async topics}: it may have acknowledged records of those that no other replica has. The broker
  * stays unfenced, so no partition is left without a leader.
  */
 public final class SilentBrokerSweep extends BrokerSweep {
@@ -30,20 +31,20 @@ public final class SilentBrokerSweep extends BrokerSweep {
         return walk.step(image.topics(), context, (topic, partition, was) -> {
             if (!was.isr().contains(brokerId))
                 return null;
-            BrokerIds isr = nextIsr(was, broker.isAsyncTopic(topic.id()), partitions.eligibility());
+            if (was.leader() == brokerId && image.brokers().isAsyncTopic(topic.id())) {
+                kept++;
+                return null;
+            }
+            BrokerIds isr = nextIsr(was, partitions.eligibility());
             return isr.equals(was.isr()) ? null
                     : partitions.record(topic, partition, was, RequestedChange.none(was).withIsr(isr));
         });
     }
 
-    private BrokerIds nextIsr(PartitionImage was, boolean isAsync, ReplicaEligibility eligibility) {
+    private BrokerIds nextIsr(PartitionImage was, ReplicaEligibility eligibility) {
         // A leader removes a silent follower itself only when writers wait for it, and late on a busy machine.
         if (was.leader() != brokerId)
             return responsive.contains(was.leader()) ? was.isr().minus(brokerId) : was.isr();
-        if (isAsync) {
-            kept++;
-            return was.isr();
-        }
         List<Integer> successors = was.isr().toList().stream()
                 .filter(id -> responsive.contains(id) && eligibility.mayLead(was, id)).toList();
         return successors.isEmpty() ? was.isr() : BrokerIds.copyOf(successors);

@@ -53,17 +53,18 @@ public final class StalledBrokerSweep extends BrokerSweep {
                 (topic, partition,
                         was) -> was.isr().contains(brokerId)
                                 && isStalled.test(new TopicPartition(topic.name(), partition))
-                                        ? visit(broker, partitions, topic, partition, was) : null);
+                                        ? visit(image, partitions, topic, partition, was) : null);
     }
 
-    private @Nullable MetadataRecord visit(BrokerImage broker, PartitionDecisions partitions,
+    private @Nullable MetadataRecord visit(ClusterImage image, PartitionDecisions partitions,
             TopicImage topic, int partition,
             PartitionImage was) {
         List<Integer> working = was.isr().toList().stream()
                 .filter(id -> successors.working().contains(id) && partitions.eligibility().mayLead(was, id))
                 .toList();
         boolean areEnough = working.size() >= partitions.minInsyncReplicas(topic, was);
-        boolean isKept = keepsAsyncTopics && was.leader() == brokerId && broker.isAsyncTopic(topic.id());
+        boolean isKept = keepsAsyncTopics && was.leader() == brokerId
+                && image.brokers().isAsyncTopic(topic.id());
         boolean isReplaceable = !isKept && working.stream().anyMatch(successors.better()::contains)
                 && (successors.isLasting() || areEnough);
         isStillNeeded |= !isReplaceable;

@@ -441,7 +441,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.
         advanceHighWatermark();
         checkSilentFollowers();
-        // This replica may remain the leader after all, so a batch that its retry would duplicate keeps waiting.
+        // This replica may remain the leader after all, so a batch that is not safe to retry keeps waiting.
         if ((!produces.isEmpty() || gate.isHolding()) && isr.checkStale())
             produces.failIf(PendingProduce::isSafeToRetry, Errors.NOT_LEADER_OR_FOLLOWER);
         gate.recheck();

@@ -19,8 +19,9 @@ record PendingProduce(ProduceRequest request, ProduceResult success, int leaderE
         return sinceMs + Math.max(0, request.timeoutMs());
     }
 
+    /** Whether an early error is harmless: the client sends the batch again, and it is stored once. */
     boolean isSafeToRetry() {
-        return !request.listener().isDuplicatedByRetry();
+        return !request.listener().isDuplicatedByRetry() && !request.listener().isLostOnFailover();
     }
 
     void succeed() {

@@ -435,6 +435,12 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         public final List<ProduceResult> results = new ArrayList<>();
         int recordsDone;
         boolean isDuplicatedByRetry;
+        boolean isLostOnFailover;
+
+        @Override
+        public boolean isLostOnFailover() {
+            return isLostOnFailover;
+        }
 
         @Override
         public boolean isDuplicatedByRetry() {

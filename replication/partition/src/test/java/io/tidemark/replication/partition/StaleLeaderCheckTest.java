@@ -84,6 +84,17 @@ class StaleLeaderCheckTest {
         assertThat(results.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
     }
 
+    @Test
+    void idempotentBatchOfAnOldProducerKeepsWaiting() {
+        it.lead(1, 1, 2, 3);
+        it.isSessionExpired = true;
+        ProduceResults results = produce();
+        results.isLostOnFailover = true;
+        it.passMs(29_900);
+        assertThat(it.isLeaderStale).isTrue();
+        assertThat(results.isWaiting()).isTrue();
+    }
+
     private ProduceResults isolateWithoutIdempotence() {
         it.lead(1, 1, 2, 3);
         it.isSessionExpired = true;

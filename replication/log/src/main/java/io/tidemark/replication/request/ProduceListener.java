@@ -22,6 +22,11 @@ public interface ProduceListener {
         return false;
     }
 
+    /** Whether the client can repeat the batch with another leader, without any duplicate or loss. */
+    default boolean isSafeToRetry() {
+        return !isDuplicatedByRetry() && !isLostOnFailover();
+    }
+
     /** Called when the partition no longer uses the batch's buffer, before {@link #answered}. */
     default void recordsDone() {}
 

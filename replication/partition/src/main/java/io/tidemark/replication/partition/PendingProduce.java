@@ -21,7 +21,7 @@ record PendingProduce(ProduceRequest request, ProduceResult success, int leaderE
 
     /** Whether an early error is harmless: the client sends the batch again, and it is stored once. */
     boolean isSafeToRetry() {
-        return !request.listener().isDuplicatedByRetry() && !request.listener().isLostOnFailover();
+        return request.listener().isSafeToRetry();
     }
 
     void succeed() {

@@ -232,7 +232,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             append.markAsDuplicatedByRetry();
             append.connection().setFollowerRoundTripMs(partition.followerRoundTripMs());
         }
-        if (append.isDuplicatedByRetry() || append.isLostOnFailover())
+        if (!append.isSafeToRetry())
             append.resolveDoubtsIn(Objects.requireNonNull(inDoubt.get(on)));
         switch (check(on, partition, append)) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,

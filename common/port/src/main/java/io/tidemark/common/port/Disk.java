@@ -113,6 +113,11 @@ public interface Disk {
     /** How many bytes can still be written to the file system that holds {@code path}. */
     long usableBytes(Path path) throws IOException;
 
+    /** Returns the limits of the page cache for writes to the file system that holds {@code path}. It may block. */
+    default DirtyLimits dirtyLimits(Path path) {
+        return DirtyLimits.UNKNOWN;
+    }
+
     /** Whether an operation has failed because its file system was full. Java reports that only by the message. */
     static boolean lackedSpace(IOException failure) {
         return String.valueOf(failure.getMessage()).contains("No space left on device");

@@ -109,6 +109,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public DirtyLimits dirtyLimits(Path path) {
+        return disk.dirtyLimits(path);
+    }
+
+    @Override
     public boolean isNameCached(Path path) {
         return disk.isNameCached(path);
     }

@@ -27,6 +27,7 @@ public final class OsDisk implements Disk {
 
     /** Linux only. A container reads the id of its host, whose page cache holds what the container has written. */
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Path PROCFS = Path.of("/proc");
     private static final Path SYSFS = Path.of("/sys");
 
     /**
@@ -186,6 +187,18 @@ public final class OsDisk implements Disk {
     @Override
     public long totalBytes(Path path) throws IOException {
         return Files.getFileStore(path).getTotalSpace();
+    }
+
+    @Override
+    public DirtyLimits dirtyLimits(Path path) {
+        if (!PageCache.IS_LINUX)
+            return DirtyLimits.UNKNOWN;
+        try {
+            return new LinuxDirtyLimits(PROCFS, SYSFS, PageCache.pageBytes()).read(path,
+                    ProcessFiles.memoryBytes());
+        } catch (IOException unreadable) {
+            return DirtyLimits.UNKNOWN;
+        }
     }
 
     @Override

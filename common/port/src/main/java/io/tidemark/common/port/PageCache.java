@@ -39,7 +39,7 @@ final class PageCache {
     private static final long O_PATH_CLOEXEC = 0x280000;
     private static final long RESOLVE_CACHED = 0x20;
     private static final int ENOENT = 2;
-    private static final boolean IS_LINUX = PlatformDependent.normalizedOs().equals("linux");
+    static final boolean IS_LINUX = PlatformDependent.normalizedOs().equals("linux");
 
     /** EPERM (from a sandbox), EINVAL, ESPIPE, ENOSYS and EOPNOTSUPP. */
     private static final Set<Integer> UNSUPPORTED = Set.of(1, 22, 29, 38, 95);
@@ -155,7 +155,7 @@ final class PageCache {
      */
     private static long cachedBytes(long address, long length) {
         try (Arena arena = Arena.ofConfined()) {
-            int pageBytes = (int) Libc.GETPAGESIZE.invokeExact();
+            int pageBytes = pageBytes();
             long skipped = address % pageBytes;
             MemorySegment pages = arena.allocate(Math.ceilDiv(skipped + length, pageBytes));
             if ((int) Libc.MINCORE.invokeExact(address - skipped, skipped + length, pages) != 0)
@@ -164,6 +164,15 @@ final class PageCache {
             int cached = 0;
             while (cached < states.length && (states[cached] & 1) != 0) cached++;
             return Math.clamp((long) cached * pageBytes - skipped, 0, length);
+        } catch (Throwable e) {
+            throw unexpected(e);
+        }
+    }
+
+    /** Returns the size of a page of memory. Linux only. */
+    static int pageBytes() {
+        try {
+            return (int) Libc.GETPAGESIZE.invokeExact();
         } catch (Throwable e) {
             throw unexpected(e);
         }

@@ -1,5 +1,6 @@
 package io.tidemark.common.port;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -41,14 +42,24 @@ public final class ProcessFiles {
         return limit > 0 && limit <= Integer.MAX_VALUE ? OptionalLong.of(limit) : OptionalLong.empty();
     }
 
+    /** Returns the memory of the machine, or the limit of this process's container; 0 if that is unknown. */
+    public static long memoryBytes() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? system.getTotalMemorySize() : 0;
+    }
+
     /**
      * Returns the numbers in a file of lines such as {@code read_bytes: 4096}; none where the system has no such file.
      *
      * @param name such as {@code io}
      */
     public static Map<String, Long> numbers(String name) {
+        return numbers(SELF.resolve(name));
+    }
+
+    static Map<String, Long> numbers(Path file) {
         try {
-            return Files.readAllLines(SELF.resolve(name), StandardCharsets.ISO_8859_1).stream()
+            return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
                     .map(line -> line.split("[:\\s]+"))
                     .filter(parts -> parts.length > 1 && parts[1].matches("\\d{1,18}"))
                     .collect(Collectors.toMap(parts -> parts[0], parts -> Long.valueOf(parts[1]),

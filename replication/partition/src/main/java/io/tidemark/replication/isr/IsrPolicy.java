@@ -80,8 +80,8 @@ final class IsrPolicy {
      * machine, chance decides which member is faster, so the lag must be longer still.
      */
     void findSlowMembers(BrokerIds isr, long isrCaughtUpMs, long nowMs) {
-        // If this disk limits the writers too, they would gain nothing without a follower that waits for its own.
-        if (Double.isFinite(local.writes().bytesPerMs()))
+        // If this disk is behind too, the writers would gain little without a follower that waits for its own.
+        if (local.writes().isBehind())
             return;
         long lagMs = context.silence()
                 .stretchedMs(context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2));

@@ -203,6 +203,18 @@ class IsrUnderLoadTest {
     }
 
     @Test
+    void slowFollowerStaysWhileOnlyThePageCacheHidesTheLeadersSlowDisk() {
+        it.store.directories().getFirst().paceBy(new DirectoryWrites() {
+            @Override
+            public boolean isBehind() {
+                return true;
+            }
+        });
+        saturateFor15Seconds(10, MIB);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
     void followerThatIsOnlyFurtherAwayStays() {
         saturateFor15Seconds(10, 10 * MIB);
         assertThat(it.proposed).isEmpty();

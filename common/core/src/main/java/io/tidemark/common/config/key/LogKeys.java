@@ -158,8 +158,9 @@ public final class LogKeys {
     public static final ConfigKey<Long> LOG_DIR_MAX_DIRTY_BYTES = TABLE
             .bytes("log.dir.max.dirty.bytes", -1L).atLeast(-1).served().own()
             .doc("How many bytes of each log directory may be in the page cache but not yet on the disk. Above half of "
-                    + "it, the fastest writers are slowed down. -1 means 5 % of the memory outside the heap, divided "
-                    + "among the directories. Less than 16 MiB counts as 16 MiB.");
+                    + "it, the fastest writers are slowed down. -1 means almost as much as Linux allows without "
+                    + "blocking, and at least 5 % of the memory outside the heap, divided among the directories. "
+                    + "Less than 16 MiB counts as 16 MiB.");
     public static final ConfigKey<Long> LOG_SCRUB_BYTES_PER_SECOND = TABLE
             .bytes("log.scrub.bytes.per.second", 4L << 20).atLeast(0).dynamic().served().own()
             .doc("How many bytes a second a node reads at most to find bit rot in closed segments: each is read "

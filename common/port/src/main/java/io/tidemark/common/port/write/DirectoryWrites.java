@@ -16,6 +16,11 @@ public interface DirectoryWrites {
         return Double.POSITIVE_INFINITY;
     }
 
+    /** Returns whether the disk does not keep up, even if the page cache still hides that from its writers. */
+    default boolean isBehind() {
+        return Double.isFinite(bytesPerMs());
+    }
+
     /** Returns whether so much has been written recently that single writes may block for a moment. Safe on any thread. */
     default boolean isUnderHeavyLoad() {
         return false;

@@ -35,12 +35,13 @@ final class PacedDirectory implements DirectoryWrites {
      * @param name begins the names of its threads
      * @param shards those whose writes are queued; none if this is the only directory
      */
-    PacedDirectory(String name, Disk disk, List<? extends Shard> shards, WriteLimits limits, Clock clock,
+    PacedDirectory(String name, Disk disk, DirtyBytes dirtyBytes, List<? extends Shard> shards,
+            WriteLimits limits, Clock clock,
             FaultHandler faults) {
         this.disk = disk;
         writeBack = new WriteBack(disk, clock,
                 new BoundedPool(name + "-write-back", WriteBack.THREADS, WriteBack.THREADS, faults),
-                limits.maxDirtyBytes(), this::failed);
+                dirtyBytes, this::failed);
         queues = shards.stream()
                 .map(shard -> new WriteQueue(shard, clock,
                         new BoundedPool(name + "-write-" + shard, 1, WriteQueue.MAX_WRITES, faults), limits,
@@ -94,6 +95,11 @@ final class PacedDirectory implements DirectoryWrites {
     @Override
     public double bytesPerMs() {
         return writeBack.bytesPerMs();
+    }
+
+    @Override
+    public boolean isBehind() {
+        return writeBack.isBehind();
     }
 
     @Override

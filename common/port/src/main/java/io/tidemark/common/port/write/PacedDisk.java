@@ -1,6 +1,8 @@
 package io.tidemark.common.port.write;
 
+import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.DirtyLimits;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FaultHandler;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +32,15 @@ public final class PacedDisk extends ForwardingDisk {
             Clock clock, FaultHandler faults) {
         super(disk);
         List<? extends Shard> queued = paths.size() > 1 ? shards : List.of();
-        for (Path each : paths)
+        AtomicLong allDirtyBytes = new AtomicLong();
+        for (Path each : paths) {
+            String name = "dir-" + directories.size();
+            DirtyBytes dirtyBytes = new DirtyBytes(limits.maxDirtyBytes(), allDirtyBytes,
+                    () -> limits.mayBorrow() ? disk.dirtyLimits(each) : DirtyLimits.UNKNOWN,
+                    new BoundedPool(name + "-dirty-limits", 1, 1, faults), clock);
             directories.put(each.toAbsolutePath().normalize(),
-                    new PacedDirectory("dir-" + directories.size(), disk, queued, limits, clock, faults));
+                    new PacedDirectory(name, disk, dirtyBytes, queued, limits, clock, faults));
+        }
     }
 
     /** Returns the state of the writes to a log directory. */

@@ -13,20 +13,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Limits the bytes of a log directory that may be only in the page cache. Above a quarter of the limit it writes the
- * oldest ones to the disk. Above half of it, the rate that it allows each partition falls, until they write together as
- * fast as the disk does. So the heaviest writers are slowed down first. Safe on any thread, without a lock.
+ * Limits the {@link DirtyBytes} of a log directory. Above a quarter of its share it writes the oldest ones to the disk. Once
+ * there is room for less than half a share, the rate that it allows each partition falls, until they write together as fast as
+ * the disk does. So the heaviest writers are slowed down first. Safe on any thread, without a lock.
  */
 final class WriteBack {
     /** How many pieces are written at once, at most. More would only delay the disk's reads and fsyncs. */
     static final int THREADS = 4;
 
-    /** The rates of a partition at half of the limit and just below the limit: 256 MB/s and 4 kB/s. */
+    /** The rates of a partition with room for half a share and with almost none: 256 MB/s and 4 kB/s. */
     static final double MAX_BYTES_PER_MS = 256_000;
     static final double MIN_BYTES_PER_MS = 4;
 
     private static final long MAX_PIECE_BYTES = 4L << 20;
-    private static final int PIECES_PER_LIMIT = 16;
+    private static final int PIECES_PER_SHARE = 16;
 
     /** The growing end of a file that is not written back yet. It is in the queue, or with one thread, unless it is empty. */
     static final class DirtyTail {
@@ -43,27 +43,29 @@ final class WriteBack {
     private final Disk disk;
     private final Executor threads;
     private final Consumer<IOException> onFailure;
-    private final long limitBytes;
+    private final DirtyBytes dirtyBytes;
+    private final long shareBytes;
     private final long pieceBytes;
     private final PendingWork pieces;
     private final HeavyLoadDetector load;
     private final Queue<DirtyTail> tails = new ConcurrentLinkedQueue<>();
-    private final AtomicLong dirtyBytes = new AtomicLong();
     private final AtomicInteger workers = new AtomicInteger();
 
     /** @param threads must accept {@link #THREADS} tasks */
-    WriteBack(Disk disk, Clock clock, Executor threads, long limitBytes, Consumer<IOException> onFailure) {
+    WriteBack(Disk disk, Clock clock, Executor threads, DirtyBytes dirtyBytes,
+            Consumer<IOException> onFailure) {
         this.disk = disk;
         this.threads = threads;
         this.onFailure = onFailure;
-        this.limitBytes = limitBytes;
-        pieceBytes = Math.min(MAX_PIECE_BYTES, Long.highestOneBit(limitBytes / PIECES_PER_LIMIT));
+        this.dirtyBytes = dirtyBytes;
+        shareBytes = dirtyBytes.shareBytes();
+        pieceBytes = Math.min(MAX_PIECE_BYTES, Long.highestOneBit(shareBytes / PIECES_PER_SHARE));
         pieces = new PendingWork(clock);
         load = new HeavyLoadDetector(clock);
     }
 
     void appended(DirtyTail tail, long bytes) {
-        dirtyBytes.addAndGet(bytes);
+        dirtyBytes.add(bytes);
         if (tail.bytes.getAndAdd(bytes) == 0)
             tails.add(tail);
         startWorker();
@@ -71,26 +73,31 @@ final class WriteBack {
 
     /** As {@link DirectoryWrites#bytesPerMs}. */
     double bytesPerMs() {
-        long dirty = dirtyBytes.get();
-        if (dirty <= limitBytes / 2)
+        long roomBytes = dirtyBytes.roomBytes();
+        if (roomBytes >= shareBytes / 2)
             return Double.POSITIVE_INFINITY;
-        double pressure = 2.0 * dirty / limitBytes - 1;
+        double pressure = 1 - 2.0 * roomBytes / shareBytes;
         return pressure >= 1 ? 0
                 : MAX_BYTES_PER_MS * StrictMath.pow(MIN_BYTES_PER_MS / MAX_BYTES_PER_MS, pressure);
     }
 
+    /** As {@link DirectoryWrites#isBehind}. */
+    boolean isBehind() {
+        return dirtyBytes.get() > shareBytes / 2;
+    }
+
     /** As {@link DirectoryWrites#isUnderHeavyLoad}. */
     boolean isUnderHeavyLoad() {
-        return load.isHeavy() || Double.isFinite(bytesPerMs());
+        return load.isHeavy() || isBehind();
     }
 
     /** A piece that takes long is no stall while writers can still use the page cache. */
     long stalledMs() {
-        return dirtyBytes.get() > limitBytes - limitBytes / 4 ? pieces.stalledMs() : 0;
+        return dirtyBytes.roomBytes() < shareBytes / 4 ? pieces.stalledMs() : 0;
     }
 
     private long excessBytes() {
-        return dirtyBytes.get() - limitBytes / 4;
+        return dirtyBytes.get() - shareBytes / 4;
     }
 
     private void startWorker() {
@@ -121,7 +128,7 @@ final class WriteBack {
         startWorker();
         load.written(bytes);
         pieces.run(() -> write(tail.file, position, bytes));
-        dirtyBytes.addAndGet(-bytes);
+        dirtyBytes.add(-bytes);
     }
 
     private void write(Path file, long position, long bytes) {

@@ -1,17 +1,18 @@
 package io.tidemark.common.port.write;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
+import io.tidemark.common.port.ProcessFiles;
 
 /**
  * The limits for the writes to each log directory.
  *
  * @param maxDirtyBytes how much may be only in the page cache
+ * @param mayBorrow whether a directory may exceed that while the system has room for more
  * @param maxWaitMs how long a shard waits for a queued write before it continues without it
  * @param maxDeferredBytes the heap for such writes of one shard; beyond it the shard waits, however long it takes
  * @param flushThreads how many flushes run at once
  */
-public record WriteLimits(long maxDirtyBytes, long maxWaitMs, long maxDeferredBytes, int flushThreads) {
+public record WriteLimits(long maxDirtyBytes, boolean mayBorrow, long maxWaitMs, long maxDeferredBytes,
+        int flushThreads) {
     /** The least for {@code maxDirtyBytes}: a few fetch responses. */
     public static final long MIN_DIRTY_BYTES = 16L << 20;
 
@@ -26,18 +27,13 @@ public record WriteLimits(long maxDirtyBytes, long maxWaitMs, long maxDeferredBy
     /**
      * Returns the limits for this process, by its heap and the memory of its machine or container.
      *
-     * @param maxDirtyBytes negative to derive it from the memory
+     * @param maxDirtyBytes negative to derive it from the memory, and to allow borrowing
      */
     public static WriteLimits of(long maxDirtyBytes, int directories, int shards, int flushThreads) {
         long heapBytes = Runtime.getRuntime().maxMemory();
         long dirtyBytes = maxDirtyBytes >= 0 ? maxDirtyBytes
-                : (memoryBytes() - heapBytes) / DIRTY_ONE_IN / directories;
-        return new WriteLimits(Math.max(MIN_DIRTY_BYTES, dirtyBytes), MAX_WAIT_MS,
+                : (ProcessFiles.memoryBytes() - heapBytes) / DIRTY_ONE_IN / directories;
+        return new WriteLimits(Math.max(MIN_DIRTY_BYTES, dirtyBytes), maxDirtyBytes < 0, MAX_WAIT_MS,
                 heapBytes / DEFERRED_ONE_IN / directories / shards, flushThreads);
-    }
-
-    private static long memoryBytes() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? system.getTotalMemorySize() : 0;
     }
 }

@@ -3,23 +3,22 @@ package io.tidemark.common.port.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.port.DirtyLimits;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.ForwardingDisk;
 import io.tidemark.common.port.ForwardingDiskFile;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class PacedDiskTest {
     private static final int MIB = 1 << 20;
-    private static final WriteLimits LIMITS = new WriteLimits(16 * MIB, 20, 2 * MIB, 1);
+    private static final WriteLimits LIMITS = new WriteLimits(16 * MIB, false, 20, 2 * MIB, 1);
     private static final FaultHandler FAULTS = (message, cause) -> {
         throw new AssertionError(message, cause);
     };
@@ -52,15 +51,15 @@ class PacedDiskTest {
     private final Path frozen;
     private final Path healthy;
     private final Path segment;
-    private final PacedDisk disk;
     private final DirectoryWrites writes;
+    private PacedDisk disk;
     private volatile boolean failsOnce;
 
     PacedDiskTest(@TempDir Path root) throws IOException {
         frozen = Files.createDirectory(root.resolve("frozen"));
         healthy = Files.createDirectory(root.resolve("healthy"));
         segment = frozen.resolve("0.log");
-        disk = new PacedDisk(freezingDisk(), List.of(frozen, healthy), shards.all(), LIMITS,
+        disk = new PacedDisk(new FreezingDisk(), List.of(frozen, healthy), shards.all(), LIMITS,
                 SystemClock.INSTANCE, FAULTS);
         writes = disk.writesTo(frozen);
         writes.onFailure(reported::complete);
@@ -97,18 +96,20 @@ class PacedDiskTest {
         }
     }
 
-    private Disk freezingDisk() {
-        Disk real = OsDisk.INSTANCE;
-        return (Disk) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Disk.class},
-                (_, method, arguments) -> {
-                    try {
-                        Object result = method.invoke(real, arguments);
-                        return result instanceof DiskFile file ? new FreezingFile(file, (Path) arguments[0])
-                                : result;
-                    } catch (InvocationTargetException e) {
-                        throw Objects.requireNonNull(e.getCause());
-                    }
-                });
+    private final class FreezingDisk extends ForwardingDisk {
+        FreezingDisk() {
+            super(OsDisk.INSTANCE);
+        }
+
+        @Override
+        public DiskFile open(Path file, Mode mode) throws IOException {
+            return new FreezingFile(super.open(file, mode), file);
+        }
+
+        @Override
+        public DirtyLimits dirtyLimits(Path path) {
+            return new DirtyLimits(Integer.MAX_VALUE, 48 * MIB, Integer.MAX_VALUE);
+        }
     }
 
     @AfterEach
@@ -219,6 +220,30 @@ class PacedDiskTest {
             Thread.onSpinWait();
         assertThat(writtenBack.get()).isBetween(8L * MIB, 16L * MIB);
         assertThat(paced.stalledMs()).isZero();
+    }
+
+    @Test
+    void burstBeyondTheShareIsNeitherSlowedDownNorStalledWhileTheSystemHasRoom() throws Exception {
+        disk = new PacedDisk(new FreezingDisk(), List.of(healthy), shards.all(),
+                new WriteLimits(16 * MIB, true, 20, 2 * MIB, 1), SystemClock.INSTANCE, FAULTS);
+        DirectoryWrites paced = disk.writesTo(healthy);
+        append(healthy.resolve("0.log"), new byte[40 * MIB]);
+        while (paced.bytesPerMs() != Double.POSITIVE_INFINITY && !Thread.interrupted())
+            Thread.onSpinWait();
+        assertThat(paced.bytesPerMs()).isInfinite();
+        assertThat(paced.stalledMs()).isZero();
+        assertThat(paced.isBehind()).isTrue();
+
+        append(healthy.resolve("0.log"), new byte[4 * MIB]);
+        assertThat(paced.bytesPerMs()).isFinite().isPositive();
+        append(healthy.resolve("0.log"), new byte[4 * MIB]);
+        assertThat(paced.bytesPerMs()).isZero();
+    }
+
+    @Test
+    void onlyADerivedLimitAllowsBorrowing() {
+        assertThat(WriteLimits.of(-1, 1, 1, 1).mayBorrow()).isTrue();
+        assertThat(WriteLimits.of(64 * MIB, 1, 1, 1).mayBorrow()).isFalse();
     }
 
     @Test

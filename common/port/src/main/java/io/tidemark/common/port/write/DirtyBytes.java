@@ -16,17 +16,30 @@ final class DirtyBytes {
     /** The age at which the system's limits are read again, while they matter. */
     static final long REFRESH_MS = 100;
 
-    /** The most dirty bytes of all directories together, and of this one. */
-    private record Ceiling(long allBytes, long ownBytes, long expiresMs) {}
+    /**
+     * What the system has room for.
+     *
+     * @param allBytes the limit for all directories together
+     * @param deviceBytes the limit for this one
+     * @param grantedBytes what this one may have in spite of these limits
+     */
+    private record Loan(long allBytes, long deviceBytes, long grantedBytes, long expiresMs) {
+        long limitBytes(long bytesOfOthers) {
+            return Math.max(grantedBytes, Math.min(deviceBytes, allBytes - bytesOfOthers));
+        }
+    }
 
     private final long shareBytes;
+    /** The room that a falling limit leaves: so much that light writers do not wait, and the disk is not called stalled. */
+    private final long reserveBytes;
     private final AtomicLong own = new AtomicLong();
     private final AtomicLong all;
     private final Supplier<DirtyLimits> system;
     private final Executor reader;
     private final Clock clock;
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
-    private volatile Ceiling ceiling = new Ceiling(0, 0, Long.MIN_VALUE);
+    private final AtomicLong writtenSinceRefresh = new AtomicLong();
+    private volatile Loan loan = new Loan(0, 0, 0, Long.MIN_VALUE);
 
     /**
      * @param all the counter that the directories of this process share
@@ -34,6 +47,7 @@ final class DirtyBytes {
      */
     DirtyBytes(long shareBytes, AtomicLong all, Supplier<DirtyLimits> system, Executor reader, Clock clock) {
         this.shareBytes = shareBytes;
+        reserveBytes = shareBytes / 5 * 2;
         this.all = all;
         this.system = system;
         this.reader = reader;
@@ -53,22 +67,37 @@ final class DirtyBytes {
         all.addAndGet(bytes);
     }
 
+    /** Counts bytes that have been written to the disk. */
+    void remove(long bytes) {
+        add(-bytes);
+        writtenSinceRefresh.addAndGet(bytes);
+    }
+
     /** Returns how many more bytes fit. It counts only the share while at least half of that is free. */
     long roomBytes() {
         long bytes = own.get();
         if (bytes <= shareBytes / 2)
             return shareBytes - bytes;
-        Ceiling known = ceiling;
+        Loan known = loan;
         if (clock.monotonicMs() >= known.expiresMs && isRefreshing.compareAndSet(false, true))
             reader.execute(this::refresh);
-        return Math.max(shareBytes - bytes, Math.min(known.ownBytes - bytes, known.allBytes - all.get()));
+        long ofOthers = all.get() - bytes;
+        return Math.max(shareBytes, known.limitBytes(ofOthers)) - bytes;
     }
 
+    /**
+     * Other processes can take the system's room at any time. Writers would stop for minutes if the limit followed at once, so
+     * it leaves them some room, and then falls by half of what the disk writes.
+     */
     private void refresh() {
         long allBytes = all.get();
+        long ownBytes = own.get();
         DirtyLimits limits = system.get();
-        ceiling = new Ceiling(Math.min(allBytes + limits.machineRoomBytes(), limits.processBytes()),
-                limits.deviceBytes(), clock.monotonicMs() + REFRESH_MS);
+        long allLimit = Math.min(allBytes + limits.machineRoomBytes(), limits.processBytes());
+        long limit = Math.min(limits.deviceBytes(), allLimit - (allBytes - ownBytes));
+        long lowered = Math.max(limit, loan.grantedBytes - writtenSinceRefresh.getAndSet(0) / 2);
+        loan = new Loan(allLimit, limits.deviceBytes(), Math.min(lowered, ownBytes + reserveBytes),
+                clock.monotonicMs() + REFRESH_MS);
         isRefreshing.set(false);
     }
 }

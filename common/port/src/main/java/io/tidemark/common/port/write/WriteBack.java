@@ -128,7 +128,7 @@ final class WriteBack {
         startWorker();
         load.written(bytes);
         pieces.run(() -> write(tail.file, position, bytes));
-        dirtyBytes.add(-bytes);
+        dirtyBytes.remove(bytes);
     }
 
     private void write(Path file, long position, long bytes) {

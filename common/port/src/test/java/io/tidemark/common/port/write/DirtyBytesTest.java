@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DirtyBytesTest {
     private static final long SHARE = 100;
+    private static final long RESERVE = 40;
 
     private final AtomicLong all = new AtomicLong();
     private final Queue<Runnable> reads = new ArrayDeque<>();
@@ -66,11 +67,28 @@ class DirtyBytesTest {
     }
 
     @Test
-    void borrowerYieldsToOtherProcesses() {
-        DirtyBytes directory = directoryWith(250);
-        assertThat(currentRoomOf(directory)).isPositive();
-        system = new DirtyLimits(-30, 1_000, 1_000);
-        assertThat(currentRoomOf(directory)).isEqualTo(-30);
+    void writersGetHalfOfTheDiskWhileADirectoryReturnsWhatItHasBorrowed() {
+        DirtyBytes directory = directoryWith(500);
+        assertThat(currentRoomOf(directory)).isEqualTo(500);
+        system = new DirtyLimits(-400, 1_000, 1_000);
+        assertThat(currentRoomOf(directory)).isEqualTo(RESERVE);
+
+        directory.add(RESERVE);
+        assertThat(currentRoomOf(directory)).isZero();
+        while (directory.get() > SHARE + 10) {
+            directory.remove(20);
+            assertThat(currentRoomOf(directory)).isEqualTo(10);
+            directory.add(10);
+        }
+    }
+
+    @Test
+    void shareOfAnotherDirectoryDoesNotStopTheWritersOfABorrower() {
+        system = new DirtyLimits(1_000, 300, 1_000);
+        DirtyBytes borrower = directoryWith(250);
+        currentRoomOf(borrower);
+        directoryWith(SHARE);
+        assertThat(currentRoomOf(borrower)).isEqualTo(RESERVE);
     }
 
     @Test

@@ -204,6 +204,7 @@ class RehearsalIT {
         assertThat(results).as("the plans and recovery ids").hasSize(1);
         site.start(site.nodes(), stage.thisBuild());
 
+        status.awaitReplicas();
         status.expect("recoveryUnconfirmed", "The quorum was recovered");
         shell.run("quorum confirm --yes");
         for (BulkTopic each : bulkTopics)

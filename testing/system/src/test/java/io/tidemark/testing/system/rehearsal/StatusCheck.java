@@ -19,6 +19,9 @@ record StatusCheck(OperatorShell shell, RehearsalJournal journal) {
     private static final int POLL_MS = 1_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** As long as {@link #awaitHealthy} waits, which also includes the copying of replicas. */
+    private static final Duration COPIED_WITHIN = Duration.ofSeconds(60);
+
     /** A finding of the command. Its text is the problem, the cause and the remedy. */
     record ReportedFinding(String code, boolean isNotice, List<Integer> brokers, String text) {
         static ReportedFinding of(JsonNode json) {
@@ -42,6 +45,12 @@ record StatusCheck(OperatorShell shell, RehearsalJournal journal) {
         shell.await("cluster status");
     }
 
+    /** Waits until the replicas on empty disks have been copied, in a cluster that is unhealthy for another reason. */
+    void awaitReplicas() throws Exception {
+        await("enough replicas in sync", COPIED_WITHIN, findings -> findings.stream()
+                .noneMatch(each -> List.of("noStatus", "belowMinIsr", "atMinIsr").contains(each.code())));
+    }
+
     /** Expects a finding with this code and text, and no other problem. */
     void expect(String code, String text) throws Exception {
         expect(code, text, List.of());
@@ -49,7 +58,7 @@ record StatusCheck(OperatorShell shell, RehearsalJournal journal) {
 
     /** The same where further problems may be reported, if they are about the faulty nodes alone. */
     void expect(String code, String text, List<Integer> faulty) throws Exception {
-        await(code + " with '" + text + "' as the only cause",
+        await(code + " with '" + text + "' as the only cause", NAMED_WITHIN,
                 findings -> findings.stream()
                         .anyMatch(each -> each.code().equals(code) && each.text().contains(text))
                         && findings.stream().allMatch(each -> each.isNotice() || each.isOnlyAbout(faulty)
@@ -58,7 +67,7 @@ record StatusCheck(OperatorShell shell, RehearsalJournal journal) {
 
     /** Expects a healthy cluster without any of these notices. */
     void expectHealthyWithout(String... codes) throws Exception {
-        await("a healthy cluster without " + List.of(codes), findings -> findings.stream()
+        await("a healthy cluster without " + List.of(codes), NAMED_WITHIN, findings -> findings.stream()
                 .allMatch(each -> each.isNotice() && !List.of(codes).contains(each.code())));
     }
 
@@ -73,8 +82,9 @@ record StatusCheck(OperatorShell shell, RehearsalJournal journal) {
         return findings;
     }
 
-    private void await(String expected, Predicate<List<ReportedFinding>> isExpected) throws Exception {
-        long deadline = System.nanoTime() + NAMED_WITHIN.toNanos();
+    private void await(String expected, Duration limit, Predicate<List<ReportedFinding>> isExpected)
+            throws Exception {
+        long deadline = System.nanoTime() + limit.toNanos();
         for (List<ReportedFinding> findings = read(); !isExpected.test(findings); findings = read()) {
             if (System.nanoTime() > deadline) {
                 journal.fail("cluster status did not report " + expected + ", but " + findings);

@@ -36,7 +36,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
-/** ShareFetchApiTest has the rights on the topics of a session, which the handler checks. */
+/** ShareFetchLimitsTest has the rights on the topics of a session, which the handler checks. */
 class ShareFetchRuleTest {
     private static final Uuid OPEN = new Uuid(1, 1);
     private static final Uuid SECRET = new Uuid(1, 2);

@@ -19,7 +19,6 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.wire.MalformedFrame;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
@@ -38,9 +37,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
-public final class ClientConnection extends ChannelInboundHandlerAdapter
-        implements
-            ConnectionActivity.ClientFacts {
+public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
     /** Only moves forward. While DRAINING, the socket is closed, and the frames that arrived before are handled. */
@@ -92,13 +89,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
         unsent = new UnsentResponses(this, channel, context);
         mute = new ConnectionMute(shard, context.clock(), this::onUnmuted);
         timeouts = new ConnectionTimeouts(this, context, receiver, memory);
-        activity = new ConnectionActivity(this, context.clock());
+        activity = new ConnectionActivity(identity, context.clock());
         responses = new ResponseOrder(this, context, unsent, timeouts);
         requests = new RequestDispatch(this, context, memory, responses);
     }
 
     /** Returns the name of the listener that accepted the connection, in capitals. */
-    @Override
     public String listenerName() {
         return context.listenerName();
     }
@@ -131,19 +127,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     }
 
     /** Returns the client's address, or the loopback address after the connection has closed. */
-    @Override
     public InetAddress remoteAddress() {
-        return identity.address();
-    }
-
-    /** Returns the client's port, or 0 after the connection has closed. */
-    @Override
-    public int remotePort() {
-        return socketAddress() instanceof InetSocketAddress remote ? remote.getPort() : 0;
+        return identity.remoteAddress();
     }
 
     /** Returns the principal that the client is authenticated as; the anonymous one without authentication. */
-    @Override
     public KafkaPrincipal principal() {
         return identity.principal();
     }
@@ -182,17 +170,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter
     /** Returns how long the current request has waited because the earlier ones were too large. On the shard. */
     public long heldMs() {
         return responses.heldMs();
-    }
-
-    /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
-    @Override
-    public boolean isDelegated() {
-        return identity.isDelegated();
-    }
-
-    @Override
-    public String library() {
-        return identity.library();
     }
 
     public ConnectionActivity activity() {

@@ -1,13 +1,14 @@
 package io.tidemark.broker.net;
 
 import io.netty.channel.Channel;
+import io.tidemark.broker.net.activity.ConnectionActivity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /** Who uses a connection, and with which software. Changed on the connection's shard; can be read on any thread. */
-public final class ClientIdentity {
+public final class ClientIdentity implements ConnectionActivity.ClientFacts {
     private static final String BROKERS = "brokers";
 
     private final Channel channel;
@@ -28,7 +29,13 @@ public final class ClientIdentity {
         setPrincipal(principal);
     }
 
-    InetAddress address() {
+    @Override
+    public String listenerName() {
+        return listenerName;
+    }
+
+    @Override
+    public InetAddress remoteAddress() {
         DelegatedUser user = delegate;
         if (user != null)
             return user.address();
@@ -36,7 +43,14 @@ public final class ClientIdentity {
                 : InetAddress.getLoopbackAddress();
     }
 
-    KafkaPrincipal principal() {
+    /** Returns the client's port, or 0 after the connection has closed. */
+    @Override
+    public int remotePort() {
+        return channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getPort() : 0;
+    }
+
+    @Override
+    public KafkaPrincipal principal() {
         return principal;
     }
 
@@ -44,7 +58,9 @@ public final class ClientIdentity {
         return isBroker;
     }
 
-    boolean isDelegated() {
+    /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
+    @Override
+    public boolean isDelegated() {
         return delegate != null;
     }
 
@@ -63,7 +79,7 @@ public final class ClientIdentity {
     private void setPrincipal(KafkaPrincipal client) {
         principal = client;
         if (!isBroker)
-            user = client.equals(KafkaPrincipal.ANONYMOUS) ? address().getHostAddress()
+            user = client.equals(KafkaPrincipal.ANONYMOUS) ? remoteAddress().getHostAddress()
                     : client.toString();
     }
 
@@ -93,7 +109,8 @@ public final class ClientIdentity {
         software = announced;
     }
 
-    String library() {
+    @Override
+    public String library() {
         return software.equals(ClientSoftware.UNKNOWN) ? "" : software.name() + " " + software.version();
     }
 }

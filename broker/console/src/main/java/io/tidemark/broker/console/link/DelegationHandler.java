@@ -40,7 +40,7 @@ public final class DelegationHandler {
     private void handle(OperationCall<Delegation> call) {
         ClientConnection connection = call.connection();
         String interBroker = node.config().listeners().interBroker();
-        if (connection.isDelegated() || !connection.listenerName().equals(interBroker)) {
+        if (connection.identity().isDelegated() || !connection.listenerName().equals(interBroker)) {
             call.respond(refusal("Only a broker on the listener " + interBroker + " may act for a user"));
             return;
         }

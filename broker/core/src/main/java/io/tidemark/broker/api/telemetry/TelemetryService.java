@@ -79,6 +79,6 @@ public final class TelemetryService implements BrokerService {
         return new ClientDescription(instanceId, Objects.requireNonNullElse(request.clientId(), ""),
                 request.connection().identity().software(),
                 request.connection().remoteAddress().getHostAddress(),
-                request.connection().remotePort());
+                request.connection().identity().remotePort());
     }
 }

@@ -203,6 +203,12 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     }
 
     @Override
+    public boolean awaitsAsyncTopic(TopicIdPartition partition) {
+        return contact != null && !contact.isSessionExpired() && hasDefaultSession()
+                && AsyncTopicsField.isSupported(image) && !image.brokers().isAsyncTopic(partition.topicId());
+    }
+
+    @Override
     public boolean survivesShortOutage(TopicIdPartition partition) {
         return keepsLeadershipOf(partition.topicId());
     }
@@ -211,7 +217,11 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     public boolean keepsLeadershipOf(Uuid topicId) {
         return image.brokers().isAsyncTopic(topicId)
                 && controllerSilentMs() < AsyncTopicsField.SESSION_MS + ControllerContact.TAKE_OVER_MS
-                && node.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) == ConfigSource.DEFAULT_CONFIG;
+                && hasDefaultSession();
+    }
+
+    private boolean hasDefaultSession() {
+        return node.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) == ConfigSource.DEFAULT_CONFIG;
     }
 
     /** Returns the topics whose leaders on this broker have recently reported such a write. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.List;
@@ -77,6 +78,23 @@ class ControllerOutageTest {
         scheduler.runForMs(ControllerContact.TAKE_OVER_MS, 100);
         assertThat(images.survivesShortOutage(partition)).isFalse();
         assertThat(images.redirectIfIsolated(partition)).isTrue();
+    }
+
+    @Test
+    void asyncTopicIsAwaitedOnlyWhileTheControllersCanRecordIt() {
+        TopicIdPartition partition = new TopicIdPartition(TOPIC, 0, "t");
+        lead(Events.partition(TOPIC, 0, 1, 2, 3));
+        assertThat(images.awaitsAsyncTopic(partition)).as("at an earlier level").isFalse();
+        ClusterImage upgraded = images.get().replay(List.of(
+                Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_ASYNC_TOPICS)), 9)
+                .after();
+        images.set(upgraded);
+        assertThat(images.awaitsAsyncTopic(partition)).isTrue();
+        images.set(upgraded.replay(List.of(Events.asyncTopics(1, 10, List.of(TOPIC))), 10).after());
+        assertThat(images.awaitsAsyncTopic(partition)).as("once it is recorded").isFalse();
+        images.set(upgraded);
+        scheduler.runForMs(EXPIRED_MS, 100);
+        assertThat(images.awaitsAsyncTopic(partition)).as("without controllers").isFalse();
     }
 
     @Test

@@ -30,7 +30,12 @@ public final class AsyncTopicsField {
     public static boolean isChange(ClusterImage image, int brokerId, long brokerEpoch, AsyncTopics topics) {
         BrokerImage broker = image.brokers().broker(brokerId);
         return broker != null && broker.epoch() == brokerEpoch && !broker.asyncTopics().equals(topics)
-                && image.features().level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_ASYNC_TOPICS;
+                && isSupported(image);
+    }
+
+    /** Returns whether the metadata has the level to store async topics. */
+    public static boolean isSupported(ClusterImage image) {
+        return image.features().level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_ASYNC_TOPICS;
     }
 
     public static void add(BrokerHeartbeatRequestData heartbeat, AsyncTopics topics) {

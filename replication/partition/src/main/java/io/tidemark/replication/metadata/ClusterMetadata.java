@@ -89,6 +89,11 @@ public interface ClusterMetadata {
      */
     default void reportAsyncWrite(TopicIdPartition partition, long nowMs) {}
 
+    /** Returns whether the controllers can be expected to record such a report, and have not done so yet. */
+    default boolean awaitsAsyncTopic(TopicIdPartition partition) {
+        return false;
+    }
+
     /** Returns whether the controllers know of such writers, and an outage is still too short to replace this leader. */
     default boolean survivesShortOutage(TopicIdPartition partition) {
         return false;

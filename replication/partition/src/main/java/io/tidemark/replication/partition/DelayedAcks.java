@@ -9,11 +9,12 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The responses to requests with acks=1 that a leader delays while it is {@linkplain IsrTracker#isRecentlyCutOff cut
- * off}, unless the controllers know of such writers and wait for it, and for a moment after a cut or a pause. Another
- * replica may be leading already, and then these records will be truncated. A request fails only if the leader epoch
- * ends first, so a leader that stays causes neither errors nor duplicates. Bounded by
- * {@link ReplicationLimits#maxWaitingProduces}. Owned by the shard; ends with the leader epoch.
+ * The responses to requests with acks=1 that a leader delays because another replica may be leading already, or soon, and then
+ * these records will be truncated. That is so while it is {@linkplain IsrTracker#isRecentlyCutOff cut off}, unless the
+ * controllers know of such writers and wait for it; until they know of them, since it may not have noticed a cut yet; and for
+ * a moment after a cut or a pause. A request fails only if the leader epoch ends first, so a leader that stays causes neither
+ * errors nor duplicates. Bounded by {@link ReplicationLimits#maxWaitingProduces}. Owned by the shard; ends with the leader
+ * epoch.
  */
 final class DelayedAcks {
     /**
@@ -22,16 +23,26 @@ final class DelayedAcks {
      */
     static final int CATCH_UP_MS = 2_000;
 
+    /** How long the controllers may take to record a writer. A leader that is cut off notices that sooner. */
+    static final int MAX_REPORT_MS = 5_000;
+
     private final ReplicaContext context;
     private final TopicIdPartition partition;
     private final IsrTracker isr;
     private final ArrayDeque<PendingProduce> delayed = new ArrayDeque<>(0);
     private long caughtUpByMs = Long.MIN_VALUE;
+    private long recordedByMs = Long.MIN_VALUE;
 
     DelayedAcks(ReplicaContext context, TopicIdPartition partition, IsrTracker isr) {
         this.context = context;
         this.partition = partition;
         this.isr = isr;
+    }
+
+    /** Called when a writer has been {@linkplain ClusterMetadata#reportAsyncWrite reported}. */
+    void onReported(long nowMs) {
+        if (context.cluster().awaitsAsyncTopic(partition))
+            recordedByMs = nowMs + MAX_REPORT_MS;
     }
 
     /** Responds to a written request with acks 0 or 1, now or later. */
@@ -51,7 +62,8 @@ final class DelayedAcks {
         }
         boolean isCatchingUp = cluster.wasPaused(CATCH_UP_MS, nowMs)
                 || (nowMs < caughtUpByMs && !cluster.mayLackElections());
-        return isCatchingUp && isr.registration().isr().size() > 1;
+        boolean isUnprotected = nowMs < recordedByMs && cluster.awaitsAsyncTopic(partition);
+        return (isCatchingUp || isUnprotected) && isr.registration().isr().size() > 1;
     }
 
     /** Acknowledges the requests that are committed or whose timeouts are over, and all if the doubt has ended. */

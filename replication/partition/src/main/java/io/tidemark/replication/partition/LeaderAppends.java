@@ -235,6 +235,7 @@ final class LeaderAppends {
                 && isr.registration().replicas().size() > 1) {
             nextAsyncReportMs = produce.sinceMs() + ASYNC_REPORT_INTERVAL_MS;
             context.cluster().reportAsyncWrite(local.id(), produce.sinceMs());
+            delayedAcks.onReported(produce.sinceMs());
         }
     }
 

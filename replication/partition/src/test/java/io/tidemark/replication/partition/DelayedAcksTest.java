@@ -142,6 +142,55 @@ class DelayedAcksTest {
         assertThat(it.asyncReports).isEqualTo(2);
     }
 
+    @Test
+    void firstWriterIsSentOnIfItsLeaderWasCutOffUnnoticed() {
+        ProduceResults write = firstWrite();
+        it.follow(2, 2);
+        assertThat(write.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void firstWriteIsAcknowledgedOnceItIsReplicated() {
+        ProduceResults write = firstWrite();
+        it.followerFetches(2, 1, 1);
+        it.followerFetches(3, 1, 1);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void firstWriteIsAcknowledgedOnceTheControllersKnowOfItsWriter() {
+        ProduceResults write = firstWrite();
+        it.awaitsAsyncTopic = false;
+        checkAfterMs(1);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void writerContinuesIfTheControllersFailToRecordIt() {
+        firstWrite();
+        it.passMs(DelayedAcks.MAX_REPORT_MS - 1);
+        ProduceResults write = it.produce(1);
+        assertThat(write.isWaiting()).isTrue();
+        checkAfterMs(1);
+        assertThat(write.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void firstWriteIsNotDelayedWithoutOtherMembers() {
+        it.awaitsAsyncTopic = true;
+        it.lead(1, 1);
+        assertThat(it.produce(1).error()).isEqualTo(Errors.NONE);
+    }
+
+    private ProduceResults firstWrite() {
+        it.awaitsAsyncTopic = true;
+        it.lead(1, 1, 2, 3);
+        ProduceResults write = it.produce(1);
+        assertThat(write.isWaiting()).isTrue();
+        return write;
+    }
+
     private ProduceResults delayedWrite() {
         cutOff(1, 2, 3);
         ProduceResults write = it.produce(1);

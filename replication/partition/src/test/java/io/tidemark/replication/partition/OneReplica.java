@@ -103,6 +103,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     boolean isLedByAnother;
     int asyncReports;
     boolean survivesShortOutage;
+    boolean awaitsAsyncTopic;
 
     /** Brokers that a reassignment adds. */
     final Set<Integer> adding = new HashSet<>();
@@ -281,6 +282,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     @Override
     public void reportAsyncWrite(TopicIdPartition partition, long nowMs) {
         asyncReports++;
+    }
+
+    @Override
+    public boolean awaitsAsyncTopic(TopicIdPartition partition) {
+        return awaitsAsyncTopic;
     }
 
     @Override

@@ -52,6 +52,14 @@ class LinuxDirtyLimitsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0::/memory:job, 300", "4:cpu:/job, 300", "4:memory:/job, 1333",
+        "'4:blkio,memory:/job', 1333"})
+    void containerOfCgroupVersion1GetsMostOfItsFreeMemory(String cgroup, long pages) throws IOException {
+        write("proc/self/cgroup", "9:name=systemd:/\n" + cgroup + "\n");
+        assertThat(read().processBytes() / PAGE).isEqualTo(pages);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, 1200", "1, 75"})
     void onlyAStrictLimitOfTheDeviceCounts(int isStrict, long pages) throws IOException {
         write("sys/class/bdi/" + device + "/strict_limit", isStrict + "\n");

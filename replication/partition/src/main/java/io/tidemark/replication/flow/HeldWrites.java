@@ -26,17 +26,22 @@ final class HeldWrites {
     /** A connection is light if another one has this many times its bytes in the queue. */
     private static final int LIGHT_FACTOR = 4;
 
-    private record QueuedWrite(IncomingWrite write, long finishTag, long arrival) {}
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** @param dueMs when its {@linkplain IncomingWrite#patienceMs patience} ends */
+    private record QueuedWrite(long arrival, long finishTag, long dueMs, IncomingWrite write) {}
 
     private static final Comparator<QueuedWrite> IN_TURN = Comparator.comparingLong(QueuedWrite::finishTag)
             .thenComparingLong(QueuedWrite::arrival);
 
     private final NavigableSet<QueuedWrite> writes = new TreeSet<>(IN_TURN);
 
-    /** The finish tag of each waiting connection's last write. */
-    private final Map<Object, Long> lastTags = new HashMap<>();
+    /** Each waiting connection's last write. */
+    private final Map<Object, QueuedWrite> lastWrites = new HashMap<>();
     private long releasedTag;
     private long arrivals;
+    /** The number of writes that will become due. */
+    private int impatient;
     private long heldMs;
     private long countedMs;
     private long lastHeldMs = Long.MIN_VALUE;
@@ -54,8 +59,12 @@ final class HeldWrites {
         return writes.isEmpty() ? null : writes.first().write();
     }
 
+    boolean hasImpatientWrites() {
+        return impatient > 0;
+    }
+
     boolean hasWriteOf(Object connection) {
-        return lastTags.containsKey(connection);
+        return lastWrites.containsKey(connection);
     }
 
     /** Returns the waiting bytes of each light connection that uses acks=all, in the order of their turns. */
@@ -77,10 +86,18 @@ final class HeldWrites {
     void add(IncomingWrite write, long nowMs) {
         countTime(nowMs);
         vote(write, nowMs);
-        long tag = lastTags.getOrDefault(write.connection(), releasedTag)
+        QueuedWrite last = lastWrites.get(write.connection());
+        long tag = (last == null ? releasedTag : last.finishTag())
                 + Math.clamp(write.bytes(), 1, MAX_COST_BYTES);
-        lastTags.put(write.connection(), tag);
-        writes.add(new QueuedWrite(write, tag, arrivals++));
+        long sinceMs = last == null ? nowMs : Math.max(nowMs, last.dueMs());
+        long patienceMs = write.patienceMs();
+        long dueMs = sinceMs == NEVER || patienceMs == IncomingWrite.UNLIMITED_MS ? NEVER
+                : sinceMs + patienceMs;
+        QueuedWrite queued = new QueuedWrite(arrivals++, tag, dueMs, write);
+        lastWrites.put(write.connection(), queued);
+        writes.add(queued);
+        if (dueMs != NEVER)
+            impatient++;
     }
 
     /** Counts the time that a write has waited in its connection, as far as no other write was held back then. */
@@ -95,16 +112,28 @@ final class HeldWrites {
         countTime(nowMs);
         QueuedWrite first = writes.removeFirst();
         releasedTag = first.finishTag();
-        lastTags.remove(first.write().connection(), releasedTag);
+        lastWrites.remove(first.write().connection(), first);
+        if (first.dueMs() != NEVER)
+            impatient--;
         return first.write();
     }
 
     List<IncomingWrite> removeAll(Predicate<IncomingWrite> which, long nowMs) {
+        return remove(each -> which.test(each.write()), nowMs);
+    }
+
+    /** Removes the writes whose patience has ended. None of them is behind another write of its connection. */
+    List<IncomingWrite> removeDue(long nowMs) {
+        return remove(each -> each.dueMs() <= nowMs, nowMs);
+    }
+
+    private List<IncomingWrite> remove(Predicate<QueuedWrite> which, long nowMs) {
         countTime(nowMs);
         List<IncomingWrite> removed = new ArrayList<>(0);
-        if (writes.removeIf(each -> which.test(each.write()) && removed.add(each.write()))) {
-            lastTags.clear();
-            writes.forEach(each -> lastTags.put(each.write().connection(), each.finishTag()));
+        if (writes.removeIf(each -> which.test(each) && removed.add(each.write()))) {
+            lastWrites.clear();
+            writes.forEach(each -> lastWrites.put(each.write().connection(), each));
+            impatient = (int) writes.stream().filter(each -> each.dueMs() != NEVER).count();
         }
         return removed;
     }

@@ -2,6 +2,9 @@ package io.tidemark.replication.flow;
 
 /** A client's batch that is not appended yet. Either {@link #proceed} or {@link #drop} is called, once, on the shard. */
 public interface IncomingWrite {
+    /** The {@link #patienceMs} of a write that may wait for any time. */
+    long UNLIMITED_MS = Long.MAX_VALUE;
+
     int bytes();
 
     /** Returns whether its response waits for the followers, as with acks=all. */
@@ -13,6 +16,14 @@ public interface IncomingWrite {
     /** Returns how long its connection has already held it back, until the writes before it were replicated. */
     default long heldMs() {
         return 0;
+    }
+
+    /**
+     * Returns how long it may wait for replication after the previous write of its connection. At a slower pace its client
+     * would discard records. Called only if the write is held back.
+     */
+    default long patienceMs() {
+        return UNLIMITED_MS;
     }
 
     /** Identifies its connection. Only the writes of one connection keep their order. */

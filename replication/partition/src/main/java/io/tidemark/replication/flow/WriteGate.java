@@ -12,11 +12,15 @@ import org.jspecify.annotations.Nullable;
  * roles. Owned by the shard.
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
- * committing; then all writes proceed, and the partition refuses those that it cannot take before their append.
+ * committing; then all writes proceed, and the partition refuses those that it cannot take before their append. Only a
+ * write whose client would {@linkplain IncomingWrite#patienceMs discard records} passes a full window.
  */
 public final class WriteGate {
     /** After releasing this many bytes, the shard serves its connections before it releases more. */
     static final long TURN_BYTES = 1L << 20;
+
+    /** How often the writes with a limited patience are checked, while there are any. */
+    static final long PATIENCE_CHECK_MS = 20;
 
     private final SharedWindow shared;
     private final BooleanSupplier isCommitting;
@@ -27,6 +31,7 @@ public final class WriteGate {
     private CatchUpPace.@Nullable Share catchUp;
     private int catchingUpFollowers;
     private boolean isReleaseScheduled;
+    private boolean isPatienceCheckScheduled;
 
     /** When a write last found nothing waiting and nothing unreplicated. */
     private long busySinceMs;
@@ -180,6 +185,7 @@ public final class WriteGate {
 
     /** Releases in a later turn, so that the fetch that has made room is answered first. */
     private void releaseSoon() {
+        checkPatienceSoon();
         if (isReleaseScheduled || held.isEmpty())
             return;
         isReleaseScheduled = true;
@@ -200,6 +206,23 @@ public final class WriteGate {
             bytes += releaseFirst();
         }
         releaseSoon();
+    }
+
+    private void checkPatienceSoon() {
+        if (isPatienceCheckScheduled || !mayRunAhead())
+            return;
+        isPatienceCheckScheduled = true;
+        shared.shard().schedule(Math.max(PATIENCE_CHECK_MS, diskDelayMs.getAsLong()), () -> {
+            isPatienceCheckScheduled = false;
+            if (mayRunAhead() && diskDelayMs.getAsLong() == 0)
+                held.removeDue(shared.nowMs()).forEach(WriteGate::finish);
+            releaseSoon();
+        });
+    }
+
+    /** Writers with acks=all would wait for all that impatient ones append, so those yield to them. */
+    private boolean mayRunAhead() {
+        return held.hasImpatientWrites() && !shared.span().isContended(shared.nowMs());
     }
 
     /** A steady writer that had to queue once would always have a write in the queue, and never overtake again. */

@@ -233,6 +233,43 @@ class BackpressureTest {
         assertThat(safe.hasProceeded).isFalse();
     }
 
+    private TestWrite impatientWrite(String writer) {
+        TestWrite write = new TestWrite(it.partition, 1, MB);
+        write.writer = writer;
+        write.patienceMs = 40;
+        return write.admit(it);
+    }
+
+    @Test
+    void impatientWritersPassAFullWindowAtTheirPace() {
+        TestWrite patient = flood(FIRST_WINDOW + 1).getLast();
+        List<TestWrite> writes = Stream.of("job", "job", "another job").map(this::impatientWrite).toList();
+        it.passMs(39);
+        assertThat(writes).noneMatch(each -> each.hasProceeded);
+        it.passMs(1);
+        assertThat(writes).extracting(each -> each.hasProceeded).containsExactly(true, false, true);
+        it.passMs(40);
+        assertThat(writes).allMatch(each -> each.hasProceeded);
+        assertThat(patient.hasProceeded).isFalse();
+    }
+
+    @Test
+    void impatientWriteStaysBehindAPatientOneOfItsConnection() {
+        flood(FIRST_WINDOW + 1);
+        TestWrite write = impatientWrite("loader");
+        it.passMs(400);
+        assertThat(write.hasProceeded).isFalse();
+    }
+
+    @Test
+    void impatientWriterYieldsToOneWithAcksAll() {
+        floodForLong();
+        writeOfShop(100);
+        TestWrite write = impatientWrite("job");
+        it.passMs(100);
+        assertThat(write.hasProceeded).isFalse();
+    }
+
     @Test
     void backlogOfAnOutageSlowsWritersDownButDoesNotStopThem() {
         it.lead(1, 1);

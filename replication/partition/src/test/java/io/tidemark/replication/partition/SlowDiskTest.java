@@ -55,6 +55,18 @@ class SlowDiskTest implements DirectoryWrites {
         listeners.forEach(it::run);
     }
 
+    @Test
+    void impatientWriterKeepsTheDisksRateToo() {
+        bytesPerMs = 1_000;
+        for (int i = 0; i < 14; i++) {
+            TestWrite write = new TestWrite(it.partition, 1, BATCH_BYTES);
+            write.patienceMs = 10;
+            write.admit(it);
+        }
+        it.passMs(2_000);
+        assertThat(it.log.logEndOffset()).isBetween(10L, 11L);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1, ProduceRequest.ALL})
     void heavyWriterKeepsTheDisksRateAndALightOneDoesNotWait(int acks) {

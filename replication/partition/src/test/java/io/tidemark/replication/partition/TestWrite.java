@@ -12,6 +12,7 @@ final class TestWrite implements IncomingWrite {
     final ProduceResults results = new ProduceResults();
     String writer = "loader";
     long heldMs;
+    long patienceMs = UNLIMITED_MS;
     boolean isAbandoned;
     boolean isDropped;
     boolean hasProceeded;
@@ -48,6 +49,11 @@ final class TestWrite implements IncomingWrite {
     @Override
     public long heldMs() {
         return heldMs;
+    }
+
+    @Override
+    public long patienceMs() {
+        return patienceMs;
     }
 
     @Override

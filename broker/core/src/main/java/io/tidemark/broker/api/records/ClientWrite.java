@@ -40,6 +40,11 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
     }
 
     @Override
+    public long patienceMs() {
+        return awaitsReplication() ? UNLIMITED_MS : append.patienceMs();
+    }
+
+    @Override
     public Object connection() {
         return request.connection();
     }

@@ -4,8 +4,10 @@ import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.RecordChecks;
+import io.tidemark.replication.flow.IncomingWrite;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaDeparture;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.request.UncommittedBatch;
@@ -120,6 +122,15 @@ final class PartitionAppend implements ProduceListener {
     /** As {@link ProduceRequestState#heldMs}. */
     long heldMs() {
         return request.heldMs();
+    }
+
+    /** Returns how long an open append without acks=all may be held back. */
+    long patienceMs() {
+        ByteBuffer records = openBatch();
+        return request.isOfOldProducer()
+                ? OldProducers.patienceMs(new RecordBatch().wrap(records, records.position()),
+                        request.openAppends().size())
+                : IncomingWrite.UNLIMITED_MS;
     }
 
     ClientConnection connection() {

@@ -63,6 +63,10 @@ final class CopySpeed {
         sentBytes = 0;
     }
 
+    boolean isKnown() {
+        return bytes > 0;
+    }
+
     /** Returns how long a response takes at this speed; infinite before the first one. */
     float expectedMs(int responseBytes) {
         return bytes == 0 ? Float.POSITIVE_INFINITY : responseBytes * ms / bytes;

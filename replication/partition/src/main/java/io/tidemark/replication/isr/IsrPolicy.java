@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A member that has not been caught up for {@code replica.lag.time.max.ms} is removed, and so is one
  * that has held writers back for that long while another member copied much faster ({@link SlowBrokers}). A member that
  * still copies stays if {@code min.insync.replicas} requires it: without it, writers would not be faster but fail.
+ * It also stays if the other followers are no better.
  * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs}, or longer if it is busy
  * ({@link TransferTimes}, {@link SilenceAllowance}), while a produce request has waited for it that long is
  * removed, as long as {@code min.insync.replicas} members remain, so that a hung broker does not
@@ -68,10 +69,18 @@ final class IsrPolicy {
             else
                 copying.add(follower);
         }
+        if (areAllAlike(copying, left, nowMs))
+            return left;
         copying.sort(FURTHEST_BEHIND_FIRST);
         for (int i = 0; i < copying.size() && left.size() > minInsync; i++)
             left = left.minus(copying.get(i).brokerId());
         return left;
+    }
+
+    /** Returns whether all followers in the ISR lag, at similar speeds. Then the writers are too fast, and no follower too slow. */
+    private boolean areAllAlike(List<ReplicaProgress> lagging, BrokerIds isr, long nowMs) {
+        return !lagging.isEmpty() && lagging.stream().filter(each -> isr.contains(each.brokerId())
+                && each.speed().isKnown() && !followers.isSlow(each, isr, nowMs)).count() == isr.size() - 1;
     }
 
     /**

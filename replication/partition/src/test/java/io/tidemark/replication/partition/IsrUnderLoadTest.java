@@ -66,6 +66,32 @@ class IsrUnderLoadTest {
     }
 
     @Test
+    void followersThatAllLagStayIfTheyAreAboutEquallyFast() {
+        lagWithResponsesOf(MIB / 2, MIB);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    @Test
+    void muchSlowerFollowerLeavesAlthoughTheOtherLagsToo() {
+        lagWithResponsesOf(MIB / 8, MIB);
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 3);
+    }
+
+    private void lagWithResponsesOf(int bytesOf2, int bytesOf3) {
+        it.lead(1, 1, 2, 3);
+        produce(100);
+        for (int second = 0; second < 12; second++) {
+            long offset = second;
+            it.followerFetches(2, offset, 1);
+            it.followerFetches(3, 2 * offset, 1);
+            it.run(() -> it.partition.sentToFollower(2, offset, bytesOf2, bytesOf2, MIB));
+            it.run(() -> it.partition.sentToFollower(3, 2 * offset, bytesOf3, bytesOf3, MIB));
+            it.passMs(1_000);
+        }
+        sweep();
+    }
+
+    @Test
     void followerHasTimeToReceiveALargeResponse() {
         it.lead(1, 1, 2, 3);
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);

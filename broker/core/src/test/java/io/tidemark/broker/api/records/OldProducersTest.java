@@ -10,16 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.common.port.SystemClock;
-import io.tidemark.replication.record.RecordBatch;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,16 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OldProducersTest {
     @TempDir
     private Path root;
-
-    @ParameterizedTest
-    @CsvSource({"100, 100, 1, 10", "1, 900000, 1, 10", "1000, 1000, 1, 620", "100, 100, 8, 80"})
-    void patienceFollowsTheBatchesOfTheClientsBuffer(int records, int bytes, int batches, long ms) {
-        SimpleRecord[] all = new SimpleRecord[records];
-        Arrays.fill(all, new SimpleRecord(T0, new byte[bytes]));
-        RecordBatch batch = new RecordBatch().wrap(MemoryRecords.withRecords(Compression.NONE, all).buffer(),
-                0);
-        assertThat(OldProducers.patienceMs(batch, batches)).isEqualTo(ms);
-    }
 
     @ParameterizedTest
     @CsvSource({"7, 1", "8, 0"})

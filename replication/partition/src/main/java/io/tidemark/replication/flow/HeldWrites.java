@@ -3,10 +3,13 @@ package io.tidemark.replication.flow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,22 +29,36 @@ final class HeldWrites {
     /** A connection is light if another one has this many times its bytes in the queue. */
     private static final int LIGHT_FACTOR = 4;
 
-    private static final long NEVER = Long.MAX_VALUE;
+    /** The time at which a write without a {@link Patience} is due. */
+    static final long NEVER = Long.MAX_VALUE;
 
-    /** @param dueMs when its {@linkplain IncomingWrite#patienceMs patience} ends */
-    private record QueuedWrite(long arrival, long finishTag, long dueMs, IncomingWrite write) {}
+    /** What the waiting writes of one connection share. */
+    private static final class Backlog {
+        int size;
+        long lastTag;
+        /** Since when the first of them has been the first. */
+        long sinceMs;
+
+        Backlog(long lastTag, long sinceMs) {
+            this.lastTag = lastTag;
+            this.sinceMs = sinceMs;
+        }
+    }
+
+    private record QueuedWrite(IncomingWrite write, @Nullable Patience patience, Backlog backlog,
+            long finishTag,
+            long arrival) {}
 
     private static final Comparator<QueuedWrite> IN_TURN = Comparator.comparingLong(QueuedWrite::finishTag)
             .thenComparingLong(QueuedWrite::arrival);
 
     private final NavigableSet<QueuedWrite> writes = new TreeSet<>(IN_TURN);
-
-    /** Each waiting connection's last write. */
-    private final Map<Object, QueuedWrite> lastWrites = new HashMap<>();
+    private final Map<Object, Backlog> byConnection = new HashMap<>();
     private long releasedTag;
     private long arrivals;
-    /** The number of writes that will become due. */
-    private int impatient;
+    private long nextDueMs = NEVER;
+    /** Since when writers have been held back without a pause of {@link #ACTIVE_MS}. */
+    private long activeSinceMs;
     private long heldMs;
     private long countedMs;
     private long lastHeldMs = Long.MIN_VALUE;
@@ -59,12 +76,13 @@ final class HeldWrites {
         return writes.isEmpty() ? null : writes.first().write();
     }
 
-    boolean hasImpatientWrites() {
-        return impatient > 0;
+    /** Returns a time before which no write is due. */
+    long nextDueMs() {
+        return writes.isEmpty() ? NEVER : nextDueMs;
     }
 
     boolean hasWriteOf(Object connection) {
-        return lastWrites.containsKey(connection);
+        return byConnection.containsKey(connection);
     }
 
     /** Returns the waiting bytes of each light connection that uses acks=all, in the order of their turns. */
@@ -85,25 +103,28 @@ final class HeldWrites {
 
     void add(IncomingWrite write, long nowMs) {
         countTime(nowMs);
-        vote(write, nowMs);
-        QueuedWrite last = lastWrites.get(write.connection());
-        long tag = (last == null ? releasedTag : last.finishTag())
-                + Math.clamp(write.bytes(), 1, MAX_COST_BYTES);
-        long sinceMs = last == null ? nowMs : Math.max(nowMs, last.dueMs());
-        long patienceMs = write.patienceMs();
-        long dueMs = sinceMs == NEVER || patienceMs == IncomingWrite.UNLIMITED_MS ? NEVER
-                : sinceMs + patienceMs;
-        QueuedWrite queued = new QueuedWrite(arrivals++, tag, dueMs, write);
-        lastWrites.put(write.connection(), queued);
+        noteWriter(write, nowMs);
+        Backlog backlog = byConnection.computeIfAbsent(write.connection(),
+                _ -> new Backlog(releasedTag, nowMs));
+        backlog.size++;
+        backlog.lastTag += Math.clamp(write.bytes(), 1, MAX_COST_BYTES);
+        QueuedWrite queued = new QueuedWrite(write, write.patience(), backlog, backlog.lastTag, arrivals++);
         writes.add(queued);
-        if (dueMs != NEVER)
-            impatient++;
+        nextDueMs = Math.min(nextDueMs, dueMs(queued));
+    }
+
+    /** Returns when a write's patience ends, if it is the first of its connection. */
+    private long dueMs(QueuedWrite queued) {
+        Patience patience = queued.patience();
+        return patience == null ? NEVER
+                : Math.max(queued.backlog().sinceMs, activeSinceMs + patience.graceMs())
+                        + patience.intervalMs();
     }
 
     /** Counts the time that a write has waited in its connection, as far as no other write was held back then. */
     void countEarlierWait(IncomingWrite write, long nowMs) {
         countTime(nowMs);
-        vote(write, nowMs);
+        noteWriter(write, nowMs);
         heldMs += nowMs - Math.max(nowMs - write.heldMs(), lastHeldMs);
         lastHeldMs = nowMs;
     }
@@ -112,39 +133,53 @@ final class HeldWrites {
         countTime(nowMs);
         QueuedWrite first = writes.removeFirst();
         releasedTag = first.finishTag();
-        lastWrites.remove(first.write().connection(), first);
-        if (first.dueMs() != NEVER)
-            impatient--;
-        return first.write();
+        return dequeued(first, nowMs);
     }
 
     List<IncomingWrite> removeAll(Predicate<IncomingWrite> which, long nowMs) {
-        return remove(each -> which.test(each.write()), nowMs);
-    }
-
-    /** Removes the writes whose patience has ended. None of them is behind another write of its connection. */
-    List<IncomingWrite> removeDue(long nowMs) {
-        return remove(each -> each.dueMs() <= nowMs, nowMs);
-    }
-
-    private List<IncomingWrite> remove(Predicate<QueuedWrite> which, long nowMs) {
         countTime(nowMs);
         List<IncomingWrite> removed = new ArrayList<>(0);
-        if (writes.removeIf(each -> which.test(each) && removed.add(each.write()))) {
-            lastWrites.clear();
-            writes.forEach(each -> lastWrites.put(each.write().connection(), each));
-            impatient = (int) writes.stream().filter(each -> each.dueMs() != NEVER).count();
-        }
+        writes.removeIf(each -> which.test(each.write()) && removed.add(dequeued(each, nowMs)));
         return removed;
+    }
+
+    /** Removes the writes whose patience has ended, unless they are behind another one of their connection. */
+    List<IncomingWrite> removeDue(long nowMs) {
+        countTime(nowMs);
+        List<IncomingWrite> due = new ArrayList<>(0);
+        Set<Backlog> waiting = new HashSet<>();
+        nextDueMs = NEVER;
+        for (Iterator<QueuedWrite> all = writes.iterator(); all.hasNext();) {
+            QueuedWrite each = all.next();
+            long dueMs = dueMs(each);
+            if (dueMs <= nowMs && !waiting.contains(each.backlog())) {
+                all.remove();
+                due.add(dequeued(each, dueMs));
+            } else {
+                waiting.add(each.backlog());
+                nextDueMs = Math.min(nextDueMs, dueMs);
+            }
+        }
+        return due;
+    }
+
+    private IncomingWrite dequeued(QueuedWrite queued, long atMs) {
+        Backlog backlog = queued.backlog();
+        backlog.sinceMs = atMs;
+        if (--backlog.size == 0)
+            byConnection.remove(queued.write().connection());
+        return queued.write();
     }
 
     private boolean isActive(long nowMs) {
         return nowMs < lastHeldMs + ACTIVE_MS;
     }
 
-    private void vote(IncomingWrite write, long nowMs) {
-        if (!isActive(nowMs))
+    private void noteWriter(IncomingWrite write, long nowMs) {
+        if (!isActive(nowMs)) {
             leadBytes = 0;
+            activeSinceMs = nowMs;
+        }
         String writer = write.writer();
         leadBytes += writer.equals(heaviestWriter) ? write.bytes() : -write.bytes();
         if (leadBytes < 0)

@@ -1,10 +1,9 @@
 package io.tidemark.replication.flow;
 
+import org.jspecify.annotations.Nullable;
+
 /** A client's batch that is not appended yet. Either {@link #proceed} or {@link #drop} is called, once, on the shard. */
 public interface IncomingWrite {
-    /** The {@link #patienceMs} of a write that may wait for any time. */
-    long UNLIMITED_MS = Long.MAX_VALUE;
-
     int bytes();
 
     /** Returns whether its response waits for the followers, as with acks=all. */
@@ -18,12 +17,9 @@ public interface IncomingWrite {
         return 0;
     }
 
-    /**
-     * Returns how long it may wait for replication after the previous write of its connection. At a slower pace its client
-     * would discard records. Called only if the write is held back.
-     */
-    default long patienceMs() {
-        return UNLIMITED_MS;
+    /** Returns null if it may wait for any time. Called only if the write is held back. */
+    default @Nullable Patience patience() {
+        return null;
     }
 
     /** Identifies its connection. Only the writes of one connection keep their order. */

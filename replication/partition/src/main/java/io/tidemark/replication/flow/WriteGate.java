@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
  * committing; then all writes proceed, and the partition refuses those that it cannot take before their append. Only a
- * write whose client would {@linkplain IncomingWrite#patienceMs discard records} passes a full window.
+ * write whose client would {@linkplain Patience discard records} passes a full window.
  */
 public final class WriteGate {
     /** After releasing this many bytes, the shard serves its connections before it releases more. */
     static final long TURN_BYTES = 1L << 20;
 
-    /** How often the writes with a limited patience are checked, while there are any. */
-    static final long PATIENCE_CHECK_MS = 20;
+    /** The shortest and the longest time between two looks for writes whose {@link Patience} has ended. */
+    private static final long MIN_PATIENCE_CHECK_MS = 20;
+    private static final long MAX_PATIENCE_CHECK_MS = 250;
 
     private final SharedWindow shared;
     private final BooleanSupplier isCommitting;
@@ -212,7 +213,8 @@ public final class WriteGate {
         if (isPatienceCheckScheduled || !mayRunAhead())
             return;
         isPatienceCheckScheduled = true;
-        shared.shard().schedule(Math.max(PATIENCE_CHECK_MS, diskDelayMs.getAsLong()), () -> {
+        long delayMs = Math.max(held.nextDueMs() - shared.nowMs(), diskDelayMs.getAsLong());
+        shared.shard().schedule(Math.clamp(delayMs, MIN_PATIENCE_CHECK_MS, MAX_PATIENCE_CHECK_MS), () -> {
             isPatienceCheckScheduled = false;
             if (mayRunAhead() && diskDelayMs.getAsLong() == 0)
                 held.removeDue(shared.nowMs()).forEach(WriteGate::finish);
@@ -222,7 +224,7 @@ public final class WriteGate {
 
     /** Writers with acks=all would wait for all that impatient ones append, so those yield to them. */
     private boolean mayRunAhead() {
-        return held.hasImpatientWrites() && !shared.span().isContended(shared.nowMs());
+        return held.nextDueMs() != HeldWrites.NEVER && !shared.span().isContended(shared.nowMs());
     }
 
     /** A steady writer that had to queue once would always have a write in the queue, and never overtake again. */

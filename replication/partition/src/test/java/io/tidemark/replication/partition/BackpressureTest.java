@@ -3,6 +3,7 @@ package io.tidemark.replication.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.replication.flow.Patience;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.List;
@@ -236,21 +237,44 @@ class BackpressureTest {
     private TestWrite impatientWrite(String writer) {
         TestWrite write = new TestWrite(it.partition, 1, MB);
         write.writer = writer;
-        write.patienceMs = 40;
+        write.patience = new Patience(200, 40);
         return write.admit(it);
     }
 
     @Test
-    void impatientWritersPassAFullWindowAtTheirPace() {
+    void impatientWritersPassAFullWindowAtTheirPaceAfterTheGrace() {
         TestWrite patient = flood(FIRST_WINDOW + 1).getLast();
         List<TestWrite> writes = Stream.of("job", "job", "another job").map(this::impatientWrite).toList();
-        it.passMs(39);
+        it.passMs(239);
         assertThat(writes).noneMatch(each -> each.hasProceeded);
         it.passMs(1);
         assertThat(writes).extracting(each -> each.hasProceeded).containsExactly(true, false, true);
         it.passMs(40);
         assertThat(writes).allMatch(each -> each.hasProceeded);
         assertThat(patient.hasProceeded).isFalse();
+    }
+
+    @Test
+    void graceBeginsAgainAfterAPause() {
+        flood(FIRST_WINDOW + 1);
+        followersReach(FIRST_WINDOW);
+        followersReach(FIRST_WINDOW + 1);
+        it.passMs(10_000);
+        flood(FIRST_WINDOW + 1);
+        TestWrite write = impatientWrite("job");
+        it.passMs(239);
+        assertThat(write.hasProceeded).isFalse();
+        it.passMs(1);
+        assertThat(write.hasProceeded).isTrue();
+    }
+
+    @Test
+    void earlierSpeedDoesNotPostponeTheMinimumRate() {
+        List<TestWrite> writes = Stream.generate(() -> impatientWrite("job")).limit(100).toList();
+        followersReach(it.log.logEndOffset());
+        TestWrite next = writes.get((int) it.log.logEndOffset());
+        it.passMs(240);
+        assertThat(next.hasProceeded).isTrue();
     }
 
     @Test
@@ -266,7 +290,7 @@ class BackpressureTest {
         floodForLong();
         writeOfShop(100);
         TestWrite write = impatientWrite("job");
-        it.passMs(100);
+        it.passMs(300);
         assertThat(write.hasProceeded).isFalse();
     }
 

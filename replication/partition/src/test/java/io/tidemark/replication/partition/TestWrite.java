@@ -1,18 +1,21 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.replication.flow.IncomingWrite;
+import io.tidemark.replication.flow.Patience;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceRequest;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** A client's batch of one record that passes its partition's back-pressure. */
 final class TestWrite implements IncomingWrite {
     final ProduceResults results = new ProduceResults();
     String writer = "loader";
     long heldMs;
-    long patienceMs = UNLIMITED_MS;
+    @Nullable
+    Patience patience;
     boolean isAbandoned;
     boolean isDropped;
     boolean hasProceeded;
@@ -52,8 +55,8 @@ final class TestWrite implements IncomingWrite {
     }
 
     @Override
-    public long patienceMs() {
-        return patienceMs;
+    public @Nullable Patience patience() {
+        return patience;
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.RecordChecks;
-import io.tidemark.replication.flow.IncomingWrite;
+import io.tidemark.replication.flow.Patience;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaDeparture;
 import io.tidemark.replication.record.RecordBatch;
@@ -124,13 +124,12 @@ final class PartitionAppend implements ProduceListener {
         return request.heldMs();
     }
 
-    /** Returns how long an open append without acks=all may be held back. */
-    long patienceMs() {
+    /** Returns the patience of an open append whose client does not wait for replication. */
+    Patience patience() {
         ByteBuffer records = openBatch();
-        return request.isOfOldProducer()
-                ? OldProducers.patienceMs(new RecordBatch().wrap(records, records.position()),
-                        request.openAppends().size())
-                : IncomingWrite.UNLIMITED_MS;
+        ProducerBuffer buffer = request.isOfOldProducer() ? ProducerBuffer.OLD : ProducerBuffer.CURRENT;
+        return buffer.patience(new RecordBatch().wrap(records, records.position()),
+                request.openAppends().size());
     }
 
     ClientConnection connection() {

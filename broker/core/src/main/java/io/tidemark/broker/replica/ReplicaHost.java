@@ -20,6 +20,7 @@ import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.flow.WriterRecovery;
 import io.tidemark.replication.isr.FollowerDistances;
 import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.replication.log.LogConfig;
@@ -97,6 +98,7 @@ public final class ReplicaHost {
     private final ReplicationThrottles throttles;
     private final SlowBrokers slowBrokers;
     private final FollowerDistances distances = new FollowerDistances();
+    private final WriterRecovery writerRecovery = new WriterRecovery();
     private final AtomicBoolean isCheckpointing = new AtomicBoolean();
     /** Most topics have equal configs, and share one object. */
     private LogConfig lastLogConfig = LogConfig.DEFAULT;
@@ -133,7 +135,7 @@ public final class ReplicaHost {
                                 dependencies.proposals()),
                         dependencies.cache(), dependencies.fetches().apply(index), limits.replication(),
                         throttles)
-                        .with(slowBrokers, distances)
+                        .with(slowBrokers, distances, writerRecovery)
                         .with(dependencies.repairs().apply(index), dependencies.damages()),
                 index);
         return new ShardReplicas(dependencies.store(), queues, context,

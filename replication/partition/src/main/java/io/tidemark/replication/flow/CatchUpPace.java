@@ -34,7 +34,17 @@ final class CatchUpPace {
     /** The longest wait. Each partition may append once within it, so a shorter one would let large batches exceed the rate. */
     private static final int MAX_DEBT_PERIODS = 2;
 
+    /**
+     * How far writers whose load fitted may fall behind, since their clients may queue what they cannot send. With one more
+     * period it is half of the shortest usual timeout.
+     */
+    static final int MAX_BEHIND_PERIODS = 2;
+
+    /** The time that they then get to send what they have queued. */
+    static final int RECOVERY_PERIODS = 6;
+
     private final SharedWindow shared;
+    private final WriterRecovery recovery;
     private final long periodMs;
     private final long burstMs;
     private long periodStartMs;
@@ -46,13 +56,16 @@ final class CatchUpPace {
     private double bytesPerMs;
     private double unpacedBytesPerMs;
     private int sharingPartitions;
+    private boolean wereWritersSaturated;
+    private double behindMs;
 
     /** When all that was written will have been paid for at that rate. */
     private double paidMs;
     private long restUntilMs = Long.MIN_VALUE;
     private int restPeriods = MIN_REST_PERIODS;
 
-    CatchUpPace(SharedWindow shared, ReplicationLimits limits, long nowMs) {
+    CatchUpPace(SharedWindow shared, ReplicationLimits limits, WriterRecovery recovery, long nowMs) {
+        this.recovery = recovery;
         this.shared = shared;
         periodMs = 2 * limits.stallMs();
         burstMs = limits.windowMs();
@@ -105,10 +118,12 @@ final class CatchUpPace {
         if (elapsedMs < periodMs)
             return nowMs;
         boolean isBusy = elapsedMs < 2 * periodMs && Math.max(writtenBytes, copiedBytes) >= MIN_PERIOD_BYTES;
-        if (!isBusy || writtenBytes == 0 || nowMs < restUntilMs)
+        if (!isBusy || writtenBytes == 0 || nowMs < restUntilMs || recovery.isActive(nowMs))
             bytesPerMs = 0;
         else if (bytesPerMs == 0)
             beginIfNeeded(writtenBytes / (double) elapsedMs, copiedBytes / (double) elapsedMs);
+        else if (haveFallenTooFarBehind(elapsedMs))
+            letWritersRecover(nowMs);
         else
             adjust(copiedBytes / (double) elapsedMs, nowMs);
         sharingPartitions = writtenPartitions;
@@ -126,9 +141,24 @@ final class CatchUpPace {
         if (!isNeeded)
             return;
         unpacedBytesPerMs = written;
+        wereWritersSaturated = shared.isSteadilySaturated();
+        behindMs = 0;
         bytesPerMs = WRITERS_PART * Math.max(written, copied);
         LOG.info("Slowing writers down from {} to {} kB/s, so that followers outside the ISR catch up",
                 Math.round(written), Math.round(bytesPerMs));
+    }
+
+    /** Adds what the period has cost the writers. */
+    private boolean haveFallenTooFarBehind(long elapsedMs) {
+        behindMs = Math.max(0, behindMs + elapsedMs - writtenBytes / unpacedBytesPerMs);
+        return !wereWritersSaturated && behindMs >= MAX_BEHIND_PERIODS * periodMs;
+    }
+
+    private void letWritersRecover(long nowMs) {
+        LOG.info("No longer slowing writers down for followers outside the ISR, since they are {} ms behind",
+                Math.round(behindMs));
+        bytesPerMs = 0;
+        recovery.grantUntil(nowMs + RECOVERY_PERIODS * periodMs);
     }
 
     private void adjust(double copied, long nowMs) {

@@ -37,13 +37,13 @@ public final class SharedWindow {
     private long saturatedUntilMs = Long.MIN_VALUE;
     private boolean isLendingScheduled;
 
-    public SharedWindow(Shard shard, Clock clock, ReplicationLimits limits) {
+    public SharedWindow(Shard shard, Clock clock, ReplicationLimits limits, WriterRecovery recovery) {
         this.shard = shard;
         this.clock = clock;
         this.limits = limits;
         minBytes = MIN_BYTES / limits.shards();
         replicated = new RecentBytes(limits.windowMs(), nowMs());
-        catchUpPace = new CatchUpPace(this, limits, nowMs());
+        catchUpPace = new CatchUpPace(this, limits, recovery, nowMs());
         span = new WindowSpan(limits.windowMs());
     }
 

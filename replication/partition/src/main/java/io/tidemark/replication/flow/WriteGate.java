@@ -210,21 +210,16 @@ public final class WriteGate {
     }
 
     private void checkPatienceSoon() {
-        if (isPatienceCheckScheduled || !mayRunAhead())
+        if (isPatienceCheckScheduled || held.nextDueMs() == HeldWrites.NEVER)
             return;
         isPatienceCheckScheduled = true;
         long delayMs = Math.max(held.nextDueMs() - shared.nowMs(), diskDelayMs.getAsLong());
         shared.shard().schedule(Math.clamp(delayMs, MIN_PATIENCE_CHECK_MS, MAX_PATIENCE_CHECK_MS), () -> {
             isPatienceCheckScheduled = false;
-            if (mayRunAhead() && diskDelayMs.getAsLong() == 0)
+            if (diskDelayMs.getAsLong() == 0)
                 held.removeDue(shared.nowMs()).forEach(WriteGate::finish);
             releaseSoon();
         });
-    }
-
-    /** Writers with acks=all would wait for all that impatient ones append, so those yield to them. */
-    private boolean mayRunAhead() {
-        return held.nextDueMs() != HeldWrites.NEVER && !shared.span().isContended(shared.nowMs());
     }
 
     /** A steady writer that had to queue once would always have a write in the queue, and never overtake again. */

@@ -3,6 +3,7 @@ package io.tidemark.replication.isr;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.flow.SharedWindow;
+import io.tidemark.replication.flow.WriterRecovery;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.replica.ReplicationLimits;
@@ -24,14 +25,14 @@ public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, Clu
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
                 new SlowBrokers(limits), new SilenceAllowance(clock, limits), new TransferTimes(limits),
                 new FollowerDistances(),
-                new SharedWindow(shard, clock, limits));
+                new SharedWindow(shard, clock, limits, new WriterRecovery()));
     }
 
-    /** Returns this context with the slow brokers and the distances that all shards have found. */
-    public IsrContext with(SlowBrokers slow, FollowerDistances measured) {
+    /** Returns this context with the state that all shards of the broker share. */
+    public IsrContext with(SlowBrokers slow, FollowerDistances measured, WriterRecovery recovery) {
         return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, slow, silence,
                 transfers, measured,
-                window);
+                new SharedWindow(shard, clock, limits, recovery));
     }
 
     long nowMs() {

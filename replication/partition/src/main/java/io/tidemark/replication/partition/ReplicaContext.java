@@ -3,6 +3,7 @@ package io.tidemark.replication.partition;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.flow.WriterRecovery;
 import io.tidemark.replication.isr.FollowerDistances;
 import io.tidemark.replication.isr.IsrContext;
 import io.tidemark.replication.isr.SlowBrokers;
@@ -52,10 +53,12 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
                 new RepairPorts(shard, clock, otherReplicas, damageListener, repairs.slots()), traffic, tier);
     }
 
-    /** Returns this context with the slow brokers and the distances that all shards have found. */
-    public ReplicaContext with(SlowBrokers slowBrokers, FollowerDistances distances) {
+    /** Returns this context with the state that all shards of the broker share. */
+    public ReplicaContext with(SlowBrokers slowBrokers, FollowerDistances distances,
+            WriterRecovery recovery) {
         return new ReplicaContext(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits,
-                throttles, turnWrites, isr.with(slowBrokers, distances), jobs, repairs, traffic, tier);
+                throttles, turnWrites, isr.with(slowBrokers, distances, recovery), jobs, repairs, traffic,
+                tier);
     }
 
     /** Returns this context with remote storage. */

@@ -15,8 +15,9 @@ class CatchUpPaceTest {
     private static final int STEP_MS = 10;
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final WriterRecovery recovery = new WriterRecovery();
     private final SharedWindow shared = new SharedWindow(scheduler.process("process").shard("shard"),
-            scheduler.clock(), ReplicationLimits.DEFAULT);
+            scheduler.clock(), ReplicationLimits.DEFAULT, recovery);
     private final CatchUpPace.Share heavy = shared.newCatchUpShare();
     private final CatchUpPace.Share light = shared.newCatchUpShare();
     private boolean isSaturated;
@@ -48,10 +49,33 @@ class CatchUpPaceTest {
 
     @Test
     void heavyWriterGetsHalfOfWhatTheFollowerCopiesAndALightOneNeverWaits() {
+        isSaturated = true;
         assertThat(settledRate(10_000, 10_000)).isCloseTo(5_000, withinPercentage(5));
         assertThat(settledRate(10_000, 4_000)).isCloseTo(2_000, withinPercentage(5));
         assertThat(settledRate(10_000, 30_000)).isEqualTo(10_000);
         assertThat(longestLightDelayMs).isZero();
+    }
+
+    @Test
+    void writerWhoseLoadFittedGetsTimeToSendWhatItHasQueued() {
+        int offered = 4_000;
+        long queued = 0;
+        long slowest = offered;
+        for (int i = 0; i < 100; i++) {
+            long rate = period((int) Math.min(offered + queued, 2L * offered), 2_000);
+            queued = Math.max(0, queued + offered - rate);
+            slowest = Math.min(slowest, rate);
+            assertThat(queued * PERIOD_MS / offered).as("the wait in period %d", i).isLessThan(15_000);
+        }
+        assertThat(slowest).isLessThan(2_000);
+    }
+
+    @Test
+    void writersAlsoRecoverFromThePaceOfAnotherShard() {
+        isSaturated = true;
+        settledRate(10_000, 10_000);
+        recovery.grantUntil(scheduler.clock().monotonicMs() + PERIOD_MS);
+        assertThat(period(10_000, 10_000)).isEqualTo(10_000);
     }
 
     @Test

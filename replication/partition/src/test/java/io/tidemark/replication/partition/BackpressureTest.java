@@ -286,12 +286,12 @@ class BackpressureTest {
     }
 
     @Test
-    void impatientWriterYieldsToOneWithAcksAll() {
+    void impatientWriterAlsoPassesBesideOneWithAcksAll() {
         floodForLong();
         writeOfShop(100);
         TestWrite write = impatientWrite("job");
         it.passMs(300);
-        assertThat(write.hasProceeded).isFalse();
+        assertThat(write.hasProceeded).isTrue();
     }
 
     @Test

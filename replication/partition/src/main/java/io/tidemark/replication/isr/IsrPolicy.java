@@ -66,21 +66,30 @@ final class IsrPolicy {
             if (nowMs - Math.max(follower.lastAdvanceMs(), isrCaughtUpMs) > context.limits()
                     .replicaLagTimeMaxMs())
                 left = left.minus(follower.brokerId());
-            else
+            else if (!isAsGoodAsTheOthers(follower, isr, nowMs))
                 copying.add(follower);
         }
-        if (areAllAlike(copying, left, nowMs))
-            return left;
         copying.sort(FURTHEST_BEHIND_FIRST);
         for (int i = 0; i < copying.size() && left.size() > minInsync; i++)
             left = left.minus(copying.get(i).brokerId());
         return left;
     }
 
-    /** Returns whether all followers in the ISR lag, at similar speeds. Then the writers are too fast, and no follower too slow. */
-    private boolean areAllAlike(List<ReplicaProgress> lagging, BrokerIds isr, long nowMs) {
-        return !lagging.isEmpty() && lagging.stream().filter(each -> isr.contains(each.brokerId())
-                && each.speed().isKnown() && !followers.isSlow(each, isr, nowMs)).count() == isr.size() - 1;
+    /**
+     * Returns whether a member is not slow, and no other follower in the ISR has even half of what it lacks. Then the writers are
+     * too fast for all of them, and it would rejoin at the high watermark right after its removal.
+     */
+    private boolean isAsGoodAsTheOthers(ReplicaProgress member, BrokerIds isr, long nowMs) {
+        if (isr.size() < 3 || !member.speed().isKnown()
+                || context.slowBrokers().contains(member.brokerId(), nowMs))
+            return false;
+        long halfwayOffset = (member.logEndOffset() + local.log().logEndOffset()) / 2;
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress other = followers.get(i);
+            if (isr.contains(other.brokerId()) && other.logEndOffset() >= halfwayOffset)
+                return false;
+        }
+        return true;
     }
 
     /**

@@ -66,26 +66,26 @@ class IsrUnderLoadTest {
     }
 
     @Test
-    void followersThatAllLagStayIfTheyAreAboutEquallyFast() {
-        lagWithResponsesOf(MIB / 2, MIB);
+    void followersStayIfTheWritersAreTooFastForAllOfThem() {
+        lagWhileBroker3CopiesEachSecond(2);
         assertThat(it.proposed).isEmpty();
     }
 
     @Test
-    void muchSlowerFollowerLeavesAlthoughTheOtherLagsToo() {
-        lagWithResponsesOf(MIB / 8, MIB);
+    void laggingFollowerLeavesIfTheOtherHasMostOfWhatItLacks() {
+        lagWhileBroker3CopiesEachSecond(6);
         assertThat(it.proposed.element().brokers()).containsExactly(1, 3);
     }
 
-    private void lagWithResponsesOf(int bytesOf2, int bytesOf3) {
+    private void lagWhileBroker3CopiesEachSecond(int records) {
         it.lead(1, 1, 2, 3);
         produce(100);
         for (int second = 0; second < 12; second++) {
             long offset = second;
             it.followerFetches(2, offset, 1);
-            it.followerFetches(3, 2 * offset, 1);
-            it.run(() -> it.partition.sentToFollower(2, offset, bytesOf2, bytesOf2, MIB));
-            it.run(() -> it.partition.sentToFollower(3, 2 * offset, bytesOf3, bytesOf3, MIB));
+            it.followerFetches(3, records * offset, 1);
+            it.run(() -> it.partition.sentToFollower(2, offset, MIB, MIB, MIB));
+            it.run(() -> it.partition.sentToFollower(3, records * offset, MIB, MIB, MIB));
             it.passMs(1_000);
         }
         sweep();

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * roles. Owned by the shard.
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
- * committing; then all writes proceed, and the partition refuses those that it cannot take before their append. Only a
- * write whose client would {@linkplain Patience discard records} passes a full window.
+ * committing; then all writes proceed, and the partition refuses those that it cannot take before their append. A
+ * write whose client would {@linkplain Patience discard records} does not wait for that.
  */
 public final class WriteGate {
     /** After releasing this many bytes, the shard serves its connections before it releases more. */

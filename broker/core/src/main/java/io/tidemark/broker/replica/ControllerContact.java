@@ -39,6 +39,10 @@ public final class ControllerContact {
     private final Set<TopicIdPartition> redirected = ConcurrentHashMap.newKeySet();
 
     private volatile long lastAnsweredNanos;
+
+    /** The earliest time from which a controller may count this broker's session. */
+    private volatile long sessionStartNanos;
+
     private volatile long slowSessionNanos;
     private volatile boolean hasResponse;
 
@@ -53,8 +57,9 @@ public final class ControllerContact {
      * Records a response of the controllers.
      *
      * @param sentNanos when the request was sent, by the monotonic clock
+     * @param doubtMs for how long another controller than the responding one may have been active
      */
-    public void onResponse(long sentNanos) {
+    public void onResponse(long sentNanos, int doubtMs) {
         // A slow response counts only if its heartbeat was late too, which makes the controllers extend the session.
         long roundTripNanos = hasResponse
                 ? Math.min(clock.monotonicNanos() - sentNanos, sentNanos - lastAnsweredNanos)
@@ -62,6 +67,7 @@ public final class ControllerContact {
         slowSessionNanos = Math.min(ROUND_TRIPS_PER_SESSION * roundTripNanos,
                 TimeUnit.MILLISECONDS.toNanos(MAX_SLOW_SESSION_MS));
         lastAnsweredNanos = sentNanos;
+        sessionStartNanos = sentNanos - TimeUnit.MILLISECONDS.toNanos(doubtMs);
         hasResponse = true;
         fetchOverdueNanos.clear();
         lastFetchNanos.clear();
@@ -124,6 +130,16 @@ public final class ControllerContact {
     /** Returns whether half of the time is over after which the controllers may fence this broker. */
     boolean isSessionHalfOver() {
         return hasResponse && clock.monotonicNanos() - lastAnsweredNanos > halfSessionNanos;
+    }
+
+    /** As {@link #isSessionHalfOver}, but also while a controller responds that may have been replaced. */
+    boolean mayLackElections() {
+        return hasResponse && clock.monotonicNanos() - sessionStartNanos > halfSessionNanos;
+    }
+
+    /** As {@link #mayLackElections}, but false as long as steadily slow heartbeats explain the delay. */
+    boolean mayBeCutOff() {
+        return mayLackElections() && clock.monotonicNanos() - sessionStartNanos > slowSessionNanos;
     }
 
     /** As {@link #silentMs}, but 0 as long as steadily slow heartbeats explain the silence. */

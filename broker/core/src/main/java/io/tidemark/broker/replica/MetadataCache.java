@@ -78,7 +78,12 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public boolean mayLackElections() {
-        return contact != null && contact.isSessionHalfOver();
+        return contact != null && contact.mayLackElections();
+    }
+
+    /** As {@link #mayLackElections}, unless the controllers are only distant. */
+    public boolean mayBeCutOff() {
+        return contact != null && contact.mayBeCutOff();
     }
 
     @Override
@@ -222,6 +227,11 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     private boolean hasDefaultSession() {
         return node.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) == ConfigSource.DEFAULT_CONFIG;
+    }
+
+    /** Returns whether a topic is among the {@link #asyncTopics}. */
+    public boolean hasAsyncWrites(Uuid topicId, long nowMs) {
+        return asyncWrites.covers(topicId, nowMs);
     }
 
     /** Returns the topics whose leaders on this broker have recently reported such a write. */

@@ -321,7 +321,12 @@ public final class TestBroker implements AutoCloseable {
 
     /** Makes the last response of the controllers a minute old. */
     public void expireSession() {
-        contact.onResponse(SystemClock.INSTANCE.monotonicNanos() - TimeUnit.MINUTES.toNanos(1));
+        contact.onResponse(SystemClock.INSTANCE.monotonicNanos() - TimeUnit.MINUTES.toNanos(1), 0);
+    }
+
+    /** Lets a controller respond that may have been replaced a minute ago. */
+    public void reachDeposedController() {
+        contact.onResponse(SystemClock.INSTANCE.monotonicNanos(), (int) TimeUnit.MINUTES.toMillis(1));
     }
 
     /** Sets a quota for each client id. */

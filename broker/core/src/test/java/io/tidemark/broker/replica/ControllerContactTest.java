@@ -47,7 +47,7 @@ class ControllerContactTest {
     private void heartbeat(int roundTripMs) {
         long sentNanos = scheduler.clock().monotonicNanos();
         scheduler.runForMs(roundTripMs, 100);
-        contact.onResponse(sentNanos);
+        contact.onResponse(sentNanos, 0);
     }
 
     private void requireExpiryAfter(int ms) {
@@ -61,18 +61,18 @@ class ControllerContactTest {
     void sessionExpiresAfterTheTimeoutAndTheTimeForAnElection() {
         long sentNanos = scheduler.clock().monotonicNanos();
         scheduler.runForMs(400, 100);
-        contact.onResponse(sentNanos);
+        contact.onResponse(sentNanos, 0);
         scheduler.runForMs(SESSION_MS + ControllerContact.TAKE_OVER_MS - 400, 100);
         assertThat(contact.isSessionExpired()).isFalse();
         scheduler.runForMs(1, 100);
         assertThat(contact.isSessionExpired()).isTrue();
-        contact.onResponse(scheduler.clock().monotonicNanos());
+        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
         assertThat(contact.isSessionExpired()).isFalse();
     }
 
     @Test
     void electionsMayBeMissedFromTheMiddleOfTheSessionOn() {
-        contact.onResponse(scheduler.clock().monotonicNanos());
+        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
         scheduler.runForMs(SESSION_MS / 2, 100);
         assertThat(contact.isSessionHalfOver()).isFalse();
         scheduler.runForMs(1, 100);
@@ -80,9 +80,34 @@ class ControllerContactTest {
     }
 
     @Test
+    void responseOfAControllerThatMayBeReplacedDoesNotRuleOutElections() {
+        heartbeat(1);
+        scheduler.runForMs(500, 100);
+        contact.onResponse(scheduler.clock().monotonicNanos(), SESSION_MS / 2);
+        assertThat(contact.mayLackElections()).isFalse();
+        scheduler.runForMs(1, 100);
+        assertThat(contact.mayLackElections()).isTrue();
+        assertThat(contact.mayBeCutOff()).isTrue();
+        assertThat(contact.isSessionHalfOver()).isFalse();
+        heartbeat(1);
+        assertThat(contact.mayLackElections()).isFalse();
+    }
+
+    @Test
+    void distantBrokerIsNotCutOff() {
+        heartbeat(1_200);
+        heartbeat(1_200);
+        scheduler.runForMs(2_400, 100);
+        assertThat(contact.mayLackElections()).isTrue();
+        assertThat(contact.mayBeCutOff()).isFalse();
+        scheduler.runForMs(1, 100);
+        assertThat(contact.mayBeCutOff()).isTrue();
+    }
+
+    @Test
     void responseProvesContactAtTheTimeOfTheRequest() {
         scheduler.runForMs(1_000, 100);
-        contact.onResponse(scheduler.clock().monotonicNanos());
+        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
         long sentMs = TimeUnit.NANOSECONDS.toMillis(scheduler.clock().monotonicNanos());
         scheduler.runForMs(400, 100);
         assertThat(contact.hasAnsweredSince(sentMs)).isTrue();

@@ -32,7 +32,7 @@ class ControllerOutageTest {
                 Events.registered(2, 20), Events.unfenced(2, 20), Events.registered(3, 30),
                 Events.unfenced(3, 30),
                 Events.topic(TOPIC, "t"), Events.created(partition)), 8).after());
-        contact.onResponse(scheduler.clock().monotonicNanos());
+        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
     }
 
     private boolean mayHaveSuccessorAfter(int ms, int... fetching) {
@@ -63,7 +63,7 @@ class ControllerOutageTest {
     void fetchesDuringAnEarlierOutageProveNothing() {
         lead(Events.partition(TOPIC, 0, 1, 2, 3));
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS, 2, 3)).isFalse();
-        contact.onResponse(scheduler.clock().monotonicNanos());
+        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isTrue();
     }
 
@@ -112,7 +112,7 @@ class ControllerOutageTest {
         assertThat(redirectsAfter(1)).isTrue();
         assertThat(redirectsAfter(0, 3)).isFalse();
         assertThat(redirectsAfter(SESSION_MS + FETCH_WAIT_MS)).isTrue();
-        contact.onResponse(scheduler.clock().monotonicNanos());
+        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
         assertThat(redirectsAfter(0)).isFalse();
         assertThat(contact.redirected()).isEmpty();
     }

@@ -94,8 +94,8 @@ final class BrokerRegistrationState implements SessionListener {
     }
 
     @Override
-    public void onHeartbeatConfirmed(long askedNanos) {
-        contact.onResponse(askedNanos);
+    public void onHeartbeatConfirmed(long askedNanos, int doubtMs) {
+        contact.onResponse(askedNanos, doubtMs);
     }
 
     @Override

@@ -257,7 +257,7 @@ public final class ClusterBroker {
             long askedNanos = world.scheduler.clock().monotonicNanos();
             sendToController(() -> {
                 world.controller.heartbeat(id, epoch, endOffset, report, stops, () -> reply(this::stop));
-                reply(() -> contact.onResponse(askedNanos));
+                reply(() -> contact.onResponse(askedNanos, 0));
             });
         }
 

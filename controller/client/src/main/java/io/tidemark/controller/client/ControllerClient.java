@@ -207,8 +207,8 @@ public final class ControllerClient {
         }
 
         @Override
-        public void onHeartbeatConfirmed(long sentNanos) {
-            listener.onHeartbeatConfirmed(sentNanos);
+        public void onHeartbeatConfirmed(long sentNanos, int doubtMs) {
+            listener.onHeartbeatConfirmed(sentNanos, doubtMs);
         }
 
         @Override

@@ -14,6 +14,7 @@ import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
+import io.tidemark.controller.call.LeadershipDoubtField;
 import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.client.SessionState.Registered;
@@ -402,7 +403,7 @@ final class ControllerSession {
             deadlineTimer.cancel();
         }
         if (!response.isFenced())
-            listener.onHeartbeatConfirmed(heartbeats.sentNanos());
+            listener.onHeartbeatConfirmed(heartbeats.sentNanos(), LeadershipDoubtField.read(response));
         if (state instanceof Registered(long epoch) && !response.isFenced()) {
             enter(new Running(epoch));
             listener.onUnfenced(epoch);

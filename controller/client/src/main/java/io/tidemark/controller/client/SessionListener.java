@@ -20,8 +20,9 @@ public interface SessionListener {
      *
      * @param sentNanos when the heartbeat was sent, by the monotonic clock: no controller fences the broker within a
      *     session timeout from then on
+     * @param doubtMs for how long another controller may have been active, for which that time counts from so much earlier
      */
-    default void onHeartbeatConfirmed(long sentNanos) {}
+    default void onHeartbeatConfirmed(long sentNanos, int doubtMs) {}
 
     /** Called when the broker was fenced. */
     void onFenced(long brokerEpoch);

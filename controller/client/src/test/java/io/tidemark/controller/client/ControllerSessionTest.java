@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.controller.call.LeadershipDoubtField;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.VoterAddress;
 import io.tidemark.controller.client.ScriptedLifecycle.ReceivedHeartbeat;
@@ -264,6 +265,18 @@ class ControllerSessionTest {
         lifecycle.heartbeatOnce(response -> response.setIsFenced(true));
         world.runForMs(1_000);
         assertThat(world.events).containsExactly("registered 2", "unfenced 2", "fenced 2", "unfenced 2");
+    }
+
+    @Test
+    void aConfirmedHeartbeatCarriesTheDoubtOfItsController() {
+        world.lead(1);
+        world.beginAndRun();
+        lifecycle.heartbeatOnce(response -> {
+            LeadershipDoubtField.add(response, 700);
+            return response;
+        });
+        world.runForMs(1_000);
+        assertThat(world.events).containsExactly("registered 2", "unfenced 2", "in doubt for 700");
     }
 
     @Test

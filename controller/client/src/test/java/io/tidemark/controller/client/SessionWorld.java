@@ -110,8 +110,10 @@ final class SessionWorld extends ClientWorld implements SessionListener {
     }
 
     @Override
-    public void onHeartbeatConfirmed(long sentNanos) {
+    public void onHeartbeatConfirmed(long sentNanos, int doubtMs) {
         confirmedHeartbeatNanos.add(sentNanos);
+        if (doubtMs > 0)
+            events.add("in doubt for " + doubtMs);
     }
 
     @Override

@@ -55,9 +55,10 @@ public final class BrokerLifecycle implements ControllerActivationListener {
      * @param port probes the ports of brokers that may be gone
      * @param former the last contact with the previous active controller
      * @param starvationMs how long this node may delay heartbeats, for lack of a processor or of its network
+     * @param doubtMs for how long another controller may have been active without this one knowing
      */
     public BrokerLifecycle(Shard shard, Clock clock, NodeConfig config, QuorumController controller,
-            PortProbe port, FormerController former, IntSupplier starvationMs) {
+            PortProbe port, FormerController former, IntSupplier starvationMs, IntSupplier doubtMs) {
         this.shard = shard;
         this.controller = controller;
         int sessionMs = config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
@@ -75,7 +76,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         registrations = new Registrations(clock, controller, tracker, sweeps, fencing);
         logEnds = new LogEndReports(shard, clock, controller::newest, this::electLeaders);
         heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations, logEnds,
-                stalls);
+                stalls, doubtMs);
         rebalancesLeaders = config.get(ReplicationKeys.AUTO_LEADER_REBALANCE_ENABLE);
         long intervalMs = TimeUnit.SECONDS
                 .toMillis(config.get(ReplicationKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS));

@@ -11,6 +11,7 @@ import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.CallerConnection;
+import io.tidemark.controller.call.LeadershipDoubtField;
 import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.call.StallFields;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -44,6 +46,7 @@ final class Heartbeats {
     private final Registrations registrations;
     private final LogEndReports logEnds;
     private final StalledBrokers stalls;
+    private final IntSupplier doubtMs;
     private final OfflineLogDirectories offlineLogDirectories;
     private final Map<Integer, Stopping> stopping = new HashMap<>();
 
@@ -51,7 +54,9 @@ final class Heartbeats {
     private final Map<Integer, Integer> capacities = new HashMap<>();
 
     Heartbeats(Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker, BrokerSweeps sweeps,
-            Fencing fencing, Registrations registrations, LogEndReports logEnds, StalledBrokers stalls) {
+            Fencing fencing, Registrations registrations, LogEndReports logEnds, StalledBrokers stalls,
+            IntSupplier doubtMs) {
+        this.doubtMs = doubtMs;
         this.stalls = stalls;
         this.logEnds = logEnds;
         this.clock = clock;
@@ -86,6 +91,7 @@ final class Heartbeats {
         }
         if (report != null)
             StallFields.acknowledge(response, stalls.wantsProbes());
+        LeadershipDoubtField.add(response, doubtMs.getAsInt());
         callback.accept(new Answered<>(response));
     }
 

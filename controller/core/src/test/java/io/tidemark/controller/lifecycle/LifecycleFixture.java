@@ -28,6 +28,7 @@ final class LifecycleFixture {
     private final ControllerFixture controllers;
     private final ScriptedPorts ports;
     int starvationMs;
+    int leadershipDoubtMs;
     private int formerController = -1;
     private long formerHeardNanos;
     private final BrokerLifecycle lifecycle;
@@ -39,7 +40,7 @@ final class LifecycleFixture {
         lifecycle = new BrokerLifecycle(controllers.shard,
                 controllers.scheduler.clock(), controllers.config, controllers.controller, ports,
                 node -> node == formerController ? OptionalLong.of(formerHeardNanos) : OptionalLong.empty(),
-                () -> starvationMs);
+                () -> starvationMs, () -> leadershipDoubtMs);
         controllers.shard.run(() -> controllers.controller.addActivationListener(lifecycle));
         controllers.quorum.commitsAfterMs(COMMIT_MS);
         lead();

@@ -2,6 +2,7 @@ package io.tidemark.controller.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.controller.call.LeadershipDoubtField;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.StalledTopic;
@@ -11,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +85,17 @@ class StalledBrokersTest {
         reports(2, StallReport.Builder::setProbeAgeMs);
         reports(3, (report, _) -> report);
         assertNothingChangesFor(20_000);
+    }
+
+    @Test
+    void aResponseCarriesTheControllersDoubtBesideItsRequestForProbes() {
+        fixture.leadershipDoubtMs = 700;
+        fixture.runForMs(600);
+        var response = brokers.getFirst().heartbeats().getLast();
+        var received = new BrokerHeartbeatResponseData(
+                MessageUtil.toByteBufferAccessor(response, (short) 1), (short) 1);
+        assertThat(StallFields.isAcknowledged(received)).isTrue();
+        assertThat(LeadershipDoubtField.read(received)).isEqualTo(700);
     }
 
     @Test

@@ -245,7 +245,8 @@ public final class ControllerNode implements AutoCloseable {
         SlowDiskReports disks = new SlowDiskReports(clock, env.slowDisks());
         BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), clock, config, active,
                 new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos,
-                () -> raft.heartbeatDelayMs(active.committed().quorum().voters().keySet()));
+                () -> raft.heartbeatDelayMs(active.committed().quorum().voters().keySet()),
+                () -> raft.leadershipDoubtMs(active.committed().quorum().voters().keySet()));
         QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
                 identity, others);
         HelloHandler hellos = new HelloHandler(identity, () -> exchange.votersOr(admission.voters()));

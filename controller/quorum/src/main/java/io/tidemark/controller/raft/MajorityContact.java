@@ -34,10 +34,15 @@ final class MajorityContact {
 
     /** Returns 0 if a majority of the voters has responded within the time; the leader itself always counts. */
     int heartbeatDelayMs(int leader, Collection<Integer> voters, long withinMs) {
-        long sinceMs = clock.monotonicMs() - withinMs;
-        long silent = voters.stream()
-                .filter(each -> each != leader && responseMs.getOrDefault(each, leadingSinceMs) < sinceMs)
-                .count();
-        return silent > (voters.size() - 1) / 2 ? HEARTBEAT_DELAY_MS : 0;
+        return silentMs(leader, voters) > withinMs ? HEARTBEAT_DELAY_MS : 0;
+    }
+
+    /** Returns how long ago a majority of the voters last responded; the leader itself always counts. */
+    long silentMs(int leader, Collection<Integer> voters) {
+        long nowMs = clock.monotonicMs();
+        int dispensable = Math.max(0, voters.size() - 1) / 2;
+        return nowMs - voters.stream().filter(each -> each != leader)
+                .mapToLong(each -> responseMs.getOrDefault(each, leadingSinceMs))
+                .sorted().skip(dispensable).findFirst().orElse(nowMs);
     }
 }

@@ -217,6 +217,15 @@ public final class RaftNode implements AutoCloseable {
                         (long) ElectionTimers.JRAFT_TIMEOUTS * settings.elections().timeoutMs()));
     }
 
+    /**
+     * Returns for how long another voter may have been the leader without this one knowing. Voters elect nobody within an
+     * election timeout after their last contact with a leader. Safe on any thread.
+     */
+    public int leadershipDoubtMs(Collection<Integer> voters) {
+        long silentMs = members.majority().silentMs(settings.self().nodeId(), voters);
+        return Math.clamp(silentMs - settings.elections().timeoutMs(), 0, Integer.MAX_VALUE);
+    }
+
     /** The voters and their progress. */
     public QuorumMembers members() {
         return members;

@@ -73,7 +73,8 @@ final class ModelControllerNode implements FaultTarget {
 
         private void serve() {
             BrokerLifecycle lifecycle = new BrokerLifecycle(shard, clock, config, controller,
-                    new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(), () -> 0);
+                    new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(), () -> 0,
+                    () -> 0);
             controller.addActivationListener(this);
             controller.addActivationListener(lifecycle);
             controller.addActivationListener(balance);

@@ -26,6 +26,20 @@ class MajorityContactTest {
     }
 
     @Test
+    void silenceCountsFromTheResponseThatCompletesAMajority() {
+        contact.onLeading();
+        clock.advanceMs(100);
+        contact.onResponse(2);
+        clock.advanceMs(100);
+        contact.onResponse(3);
+        clock.advanceMs(100);
+        assertThat(contact.silentMs(1, List.of(1))).isZero();
+        assertThat(contact.silentMs(1, List.of(1, 2, 3))).isEqualTo(100);
+        assertThat(contact.silentMs(1, List.of(1, 2, 3, 4, 5))).isEqualTo(200);
+        assertThat(contact.silentMs(1, List.of(1, 2, 4, 5))).isEqualTo(300);
+    }
+
+    @Test
     void anElectionCountsAsContact() {
         contact.onResponse(2);
         clock.advanceMs(60_000);

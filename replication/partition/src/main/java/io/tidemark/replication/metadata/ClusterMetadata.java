@@ -41,7 +41,7 @@ public interface ClusterMetadata {
     }
 
     /**
-     * Returns whether the controllers have been silent for so long that the newest metadata may soon lack elections: half
+     * Returns whether a majority of the controllers has been silent for so long that the newest metadata may soon lack elections: half
      * of this broker's session, at whose end they may fence it.
      */
     default boolean mayLackElections() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.call.AsyncTopicsField;
+import io.tidemark.controller.call.LeadershipDoubtField;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.replication.fetch.ShardFetchSession;
@@ -65,6 +66,7 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
         BrokerHeartbeatResponseData response = with(field, new BrokerHeartbeatResponseData());
         if (StallFields.wantsProbe(response))
             assertThat(StallFields.isAcknowledged(response)).isTrue();
+        assertThat(LeadershipDoubtField.read(response)).isNotNegative();
         StallReport report = StallFields.read(with(field, new BrokerHeartbeatRequestData()));
         if (report == null)
             return false;

@@ -71,8 +71,7 @@ final class SchemaTopic {
         if (topic != null && topic.partitions().size() > 1)
             return Optional.of("The topic %s has %d partitions, and must have one."
                     .formatted(NAME, topic.partitions().size()));
-        if ((images.mayLackElections() && images.controllerSilentMs() != 0)
-                || (topic != null && images.isLeaderStale(topic, 0)))
+        if (images.mayBeCutOff() || (topic != null && images.isLeaderStale(topic, 0)))
             return Optional.of("Broker " + images.brokerId() + " has no contact with the controllers.");
         return Optional.empty();
     }

@@ -84,6 +84,17 @@ class ReplicatedSchemaLogTest {
     }
 
     @Test
+    void theLeaderIsNotTrustedWhileOnlyADeposedControllerResponds() throws Exception {
+        broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        SchemaLog log = new ReplicatedSchemaLog(context);
+        assertThat(log.end().join().offset()).isZero();
+
+        broker.reachDeposedController();
+
+        assertThatThrownBy(log.end()::join).hasMessageContaining("no contact with the controllers");
+    }
+
+    @Test
     void twoStoresGiveOutDistinctIdsAndAThirdLoadsThemInSeveralFetches() throws Exception {
         broker.topic(SchemaTopic.NAME, 1, COMPACT);
         List<SchemaStore> stores = List.of(newStore(), newStore());

@@ -365,11 +365,13 @@ final class BrokerNode {
 
     /** Hands over the leadership of partitions, closes all parts, and marks the logs as cleanly shut down. */
     void stop() throws InterruptedException {
-        // First, while the broker can still complete the calls in progress.
+        BrokerServices running = services;
+        if (running != null)
+            running.replicas().drainBacklog(registration.fatal());
+        // Before the handover, while the broker can still complete the calls in progress.
         if (http != null)
             http.close();
         handOver();
-        BrokerServices running = services;
         if (running != null)
             running.records().awaitInDoubtWrites();
         network.close();

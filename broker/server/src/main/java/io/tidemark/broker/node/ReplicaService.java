@@ -26,8 +26,10 @@ import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
@@ -40,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -145,6 +148,27 @@ final class ReplicaService implements BrokerService {
     /** Returns what the sources of metrics read of the replicas. */
     ReplicaReadings readings() {
         return readings;
+    }
+
+    /**
+     * Waits for the followers to copy what writers with acks 0 or 1 have sent so far.
+     *
+     * @param fatal ends the wait when it completes
+     */
+    void drainBacklog(CompletableFuture<?> fatal) throws InterruptedException {
+        Clock clock = context.environment().clock();
+        if (context.images().asyncTopics(clock.monotonicMs()).equals(AsyncTopics.getDefaultInstance()))
+            return;
+        CountDownLatch failed = new CountDownLatch(1);
+        var _ = fatal.thenRun(failed::countDown);
+        ReplicaReadings own = new ReplicaReadings(host, context.images());
+        new BacklogDrain(clock, delayMs -> {
+            if (failed.await(delayMs, TimeUnit.MILLISECONDS))
+                return List.of();
+            return own.take().stream()
+                    .filter(each -> context.images().hasAsyncWrites(each.id().topicId(), clock.monotonicMs()))
+                    .toList();
+        }).await();
     }
 
     /** Returns what reports the load of the replicas to the controllers. */

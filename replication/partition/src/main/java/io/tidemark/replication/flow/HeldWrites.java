@@ -29,25 +29,16 @@ final class HeldWrites {
     /** A connection is light if another one has this many times its bytes in the queue. */
     private static final int LIGHT_FACTOR = 4;
 
-    /** The time at which a write without a {@link Patience} is due. */
-    static final long NEVER = Long.MAX_VALUE;
-
     /** What the waiting writes of one connection share. */
     private static final class Backlog {
         int size;
         long lastTag;
-        /** Since when the first of them has been the first. */
-        long sinceMs;
-
-        Backlog(long lastTag, long sinceMs) {
+        Backlog(long lastTag) {
             this.lastTag = lastTag;
-            this.sinceMs = sinceMs;
         }
     }
 
-    private record QueuedWrite(IncomingWrite write, @Nullable Patience patience, Backlog backlog,
-            long finishTag,
-            long arrival) {}
+    private record QueuedWrite(IncomingWrite write, Backlog backlog, long finishTag, long arrival) {}
 
     private static final Comparator<QueuedWrite> IN_TURN = Comparator.comparingLong(QueuedWrite::finishTag)
             .thenComparingLong(QueuedWrite::arrival);
@@ -56,9 +47,7 @@ final class HeldWrites {
     private final Map<Object, Backlog> byConnection = new HashMap<>();
     private long releasedTag;
     private long arrivals;
-    private long nextDueMs = NEVER;
-    /** Since when writers have been held back without a pause of {@link #ACTIVE_MS}. */
-    private long activeSinceMs;
+    private long nextDueMs = IncomingWrite.NO_DEADLINE;
     private long heldMs;
     private long countedMs;
     private long lastHeldMs = Long.MIN_VALUE;
@@ -78,7 +67,7 @@ final class HeldWrites {
 
     /** Returns a time before which no write is due. */
     long nextDueMs() {
-        return writes.isEmpty() ? NEVER : nextDueMs;
+        return writes.isEmpty() ? IncomingWrite.NO_DEADLINE : nextDueMs;
     }
 
     boolean hasWriteOf(Object connection) {
@@ -104,21 +93,11 @@ final class HeldWrites {
     void add(IncomingWrite write, long nowMs) {
         countTime(nowMs);
         noteWriter(write, nowMs);
-        Backlog backlog = byConnection.computeIfAbsent(write.connection(),
-                _ -> new Backlog(releasedTag, nowMs));
+        Backlog backlog = byConnection.computeIfAbsent(write.connection(), _ -> new Backlog(releasedTag));
         backlog.size++;
         backlog.lastTag += Math.clamp(write.bytes(), 1, MAX_COST_BYTES);
-        QueuedWrite queued = new QueuedWrite(write, write.patience(), backlog, backlog.lastTag, arrivals++);
-        writes.add(queued);
-        nextDueMs = Math.min(nextDueMs, dueMs(queued));
-    }
-
-    /** Returns when a write's patience ends, if it is the first of its connection. */
-    private long dueMs(QueuedWrite queued) {
-        Patience patience = queued.patience();
-        return patience == null ? NEVER
-                : Math.max(queued.backlog().sinceMs, activeSinceMs + patience.graceMs())
-                        + patience.intervalMs();
+        writes.add(new QueuedWrite(write, backlog, backlog.lastTag, arrivals++));
+        nextDueMs = Math.min(nextDueMs, write.deadlineMs());
     }
 
     /** Counts the time that a write has waited in its connection, as far as no other write was held back then. */
@@ -133,28 +112,28 @@ final class HeldWrites {
         countTime(nowMs);
         QueuedWrite first = writes.removeFirst();
         releasedTag = first.finishTag();
-        return dequeued(first, nowMs);
+        return dequeued(first);
     }
 
     List<IncomingWrite> removeAll(Predicate<IncomingWrite> which, long nowMs) {
         countTime(nowMs);
         List<IncomingWrite> removed = new ArrayList<>(0);
-        writes.removeIf(each -> which.test(each.write()) && removed.add(dequeued(each, nowMs)));
+        writes.removeIf(each -> which.test(each.write()) && removed.add(dequeued(each)));
         return removed;
     }
 
-    /** Removes the writes whose patience has ended, unless they are behind another one of their connection. */
+    /** Removes the writes whose deadline has passed, unless they are behind another one of their connection. */
     List<IncomingWrite> removeDue(long nowMs) {
         countTime(nowMs);
         List<IncomingWrite> due = new ArrayList<>(0);
         Set<Backlog> waiting = new HashSet<>();
-        nextDueMs = NEVER;
+        nextDueMs = IncomingWrite.NO_DEADLINE;
         for (Iterator<QueuedWrite> all = writes.iterator(); all.hasNext();) {
             QueuedWrite each = all.next();
-            long dueMs = dueMs(each);
+            long dueMs = each.write().deadlineMs();
             if (dueMs <= nowMs && !waiting.contains(each.backlog())) {
                 all.remove();
-                due.add(dequeued(each, dueMs));
+                due.add(dequeued(each));
             } else {
                 waiting.add(each.backlog());
                 nextDueMs = Math.min(nextDueMs, dueMs);
@@ -163,10 +142,8 @@ final class HeldWrites {
         return due;
     }
 
-    private IncomingWrite dequeued(QueuedWrite queued, long atMs) {
-        Backlog backlog = queued.backlog();
-        backlog.sinceMs = atMs;
-        if (--backlog.size == 0)
+    private IncomingWrite dequeued(QueuedWrite queued) {
+        if (--queued.backlog().size == 0)
             byConnection.remove(queued.write().connection());
         return queued.write();
     }
@@ -176,10 +153,8 @@ final class HeldWrites {
     }
 
     private void noteWriter(IncomingWrite write, long nowMs) {
-        if (!isActive(nowMs)) {
+        if (!isActive(nowMs))
             leadBytes = 0;
-            activeSinceMs = nowMs;
-        }
         String writer = write.writer();
         leadBytes += writer.equals(heaviestWriter) ? write.bytes() : -write.bytes();
         if (leadBytes < 0)

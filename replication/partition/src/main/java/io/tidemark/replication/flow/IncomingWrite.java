@@ -1,9 +1,9 @@
 package io.tidemark.replication.flow;
 
-import org.jspecify.annotations.Nullable;
-
 /** A client's batch that is not appended yet. Either {@link #proceed} or {@link #drop} is called, once, on the shard. */
 public interface IncomingWrite {
+    long NO_DEADLINE = Long.MAX_VALUE;
+
     int bytes();
 
     /** Returns whether its response waits for the followers, as with acks=all. */
@@ -17,9 +17,9 @@ public interface IncomingWrite {
         return 0;
     }
 
-    /** Returns null if it may wait for any time. Called only if the write is held back. */
-    default @Nullable Patience patience() {
-        return null;
+    /** Returns until when it may wait for replication before its client would give up, by the monotonic clock. */
+    default long deadlineMs() {
+        return NO_DEADLINE;
     }
 
     /** Identifies its connection. Only the writes of one connection keep their order. */

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
  * committing; then all writes proceed, and the partition refuses those that it cannot take before their append. A
- * write whose client would {@linkplain Patience discard records} does not wait for that.
+ * write with a {@linkplain IncomingWrite#deadlineMs deadline} waits beyond it only for the disk.
  */
 public final class WriteGate {
     /** After releasing this many bytes, the shard serves its connections before it releases more. */
     static final long TURN_BYTES = 1L << 20;
 
-    /** The shortest and the longest time between two looks for writes whose {@link Patience} has ended. */
-    private static final long MIN_PATIENCE_CHECK_MS = 20;
-    private static final long MAX_PATIENCE_CHECK_MS = 250;
+    /** The shortest and the longest time between two looks for writes whose deadline has passed. */
+    private static final long MIN_DEADLINE_CHECK_MS = 20;
+    private static final long MAX_DEADLINE_CHECK_MS = 250;
 
     private final SharedWindow shared;
     private final BooleanSupplier isCommitting;
@@ -32,7 +32,7 @@ public final class WriteGate {
     private CatchUpPace.@Nullable Share catchUp;
     private int catchingUpFollowers;
     private boolean isReleaseScheduled;
-    private boolean isPatienceCheckScheduled;
+    private boolean isDeadlineCheckScheduled;
 
     /** When a write last found nothing waiting and nothing unreplicated. */
     private long busySinceMs;
@@ -65,8 +65,10 @@ public final class WriteGate {
             write.proceed();
             return;
         }
-        if (!held.hasWriteOf(write.connection()) && tryOvertake(write))
+        if (!held.hasWriteOf(write.connection()) && (tryTakeReserve(write) || isDue(write))) {
+            finish(write);
             return;
+        }
         held.add(write, shared.nowMs());
         shared.markSaturated();
         releaseSoon();
@@ -76,15 +78,16 @@ public final class WriteGate {
      * Lets a write pass the backlog of other connections if the reserve has room. With acks=all it still waits for the
      * records in the window, so it also keeps the windows short.
      */
-    private boolean tryOvertake(IncomingWrite write) {
+    private boolean tryTakeReserve(IncomingWrite write) {
         long nowMs = shared.nowMs();
         if (write.awaitsReplication() && hasLastingBacklog())
             shared.span().markContended(nowMs);
         boolean mayOvertake = !write.awaitsReplication() || shared.span().isContended(nowMs);
-        if (!mayOvertake || !isWithinRates() || !window.tryTakeReserve(write.bytes()))
-            return false;
-        finish(write);
-        return true;
+        return mayOvertake && isWithinRates() && window.tryTakeReserve(write.bytes());
+    }
+
+    private boolean isDue(IncomingWrite write) {
+        return write.deadlineMs() <= shared.nowMs() && diskDelayMs.getAsLong() == 0;
     }
 
     private boolean hasLastingBacklog() {
@@ -186,7 +189,7 @@ public final class WriteGate {
 
     /** Releases in a later turn, so that the fetch that has made room is answered first. */
     private void releaseSoon() {
-        checkPatienceSoon();
+        checkDeadlinesSoon();
         if (isReleaseScheduled || held.isEmpty())
             return;
         isReleaseScheduled = true;
@@ -209,13 +212,13 @@ public final class WriteGate {
         releaseSoon();
     }
 
-    private void checkPatienceSoon() {
-        if (isPatienceCheckScheduled || held.nextDueMs() == HeldWrites.NEVER)
+    private void checkDeadlinesSoon() {
+        if (isDeadlineCheckScheduled || held.nextDueMs() == IncomingWrite.NO_DEADLINE)
             return;
-        isPatienceCheckScheduled = true;
+        isDeadlineCheckScheduled = true;
         long delayMs = Math.max(held.nextDueMs() - shared.nowMs(), diskDelayMs.getAsLong());
-        shared.shard().schedule(Math.clamp(delayMs, MIN_PATIENCE_CHECK_MS, MAX_PATIENCE_CHECK_MS), () -> {
-            isPatienceCheckScheduled = false;
+        shared.shard().schedule(Math.clamp(delayMs, MIN_DEADLINE_CHECK_MS, MAX_DEADLINE_CHECK_MS), () -> {
+            isDeadlineCheckScheduled = false;
             if (diskDelayMs.getAsLong() == 0)
                 held.removeDue(shared.nowMs()).forEach(WriteGate::finish);
             releaseSoon();

@@ -3,7 +3,6 @@ package io.tidemark.replication.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.flow.BackpressureView;
-import io.tidemark.replication.flow.Patience;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.List;
@@ -235,16 +234,21 @@ class BackpressureTest {
     }
 
     private TestWrite impatientWrite(String writer) {
+        return writeDueIn(200, writer);
+    }
+
+    private TestWrite writeDueIn(long ms, String writer) {
         TestWrite write = new TestWrite(it.partition, 1, MB);
         write.writer = writer;
-        write.patience = new Patience(200, 40);
+        write.deadlineMs = it.scheduler.clock().monotonicMs() + ms;
         return write.admit(it);
     }
 
     @Test
-    void impatientWritersPassAFullWindowAtTheirPaceAfterTheGrace() {
+    void writesPassAFullWindowAtTheirDeadlines() {
         TestWrite patient = flood(FIRST_WINDOW + 1).getLast();
-        List<TestWrite> writes = Stream.of("job", "job", "another job").map(this::impatientWrite).toList();
+        List<TestWrite> writes = List.of(writeDueIn(240, "job"), writeDueIn(280, "job"),
+                writeDueIn(240, "another job"));
         it.passMs(239);
         assertThat(writes).noneMatch(each -> each.hasProceeded);
         it.passMs(1);
@@ -255,26 +259,15 @@ class BackpressureTest {
     }
 
     @Test
-    void graceBeginsAgainAfterAPause() {
+    void writeThatIsDueOnArrivalWaitsOnlyForItsOwnConnection() {
         flood(FIRST_WINDOW + 1);
-        followersReach(FIRST_WINDOW);
-        followersReach(FIRST_WINDOW + 1);
-        it.passMs(10_000);
-        flood(FIRST_WINDOW + 1);
-        TestWrite write = impatientWrite("job");
-        it.passMs(239);
-        assertThat(write.hasProceeded).isFalse();
-        it.passMs(1);
-        assertThat(write.hasProceeded).isTrue();
-    }
-
-    @Test
-    void earlierSpeedDoesNotPostponeTheMinimumRate() {
-        List<TestWrite> writes = Stream.generate(() -> impatientWrite("job")).limit(100).toList();
-        followersReach(it.log.logEndOffset());
-        TestWrite next = writes.get((int) it.log.logEndOffset());
-        it.passMs(240);
-        assertThat(next.hasProceeded).isTrue();
+        assertThat(writeDueIn(0, "job").hasProceeded).isTrue();
+        List<TestWrite> writes = List.of(writeDueIn(200, "job"), writeDueIn(0, "job"));
+        it.passMs(199);
+        assertThat(writes).noneMatch(each -> each.hasProceeded);
+        it.passMs(20);
+        assertThat(writes).extracting(each -> each.results.results.getFirst().baseOffset()).hasSize(2)
+                .isSorted();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.tidemark.replication.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.write.DirectoryWrites;
-import io.tidemark.replication.flow.Patience;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
 import io.tidemark.replication.replica.DiskShare;
@@ -61,7 +60,7 @@ class SlowDiskTest implements DirectoryWrites {
         bytesPerMs = 1_000;
         for (int i = 0; i < 14; i++) {
             TestWrite write = new TestWrite(it.partition, 1, BATCH_BYTES);
-            write.patience = new Patience(0, 10);
+            write.deadlineMs = 0;
             write.admit(it);
         }
         it.passMs(2_000);

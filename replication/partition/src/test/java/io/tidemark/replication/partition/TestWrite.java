@@ -1,21 +1,18 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.replication.flow.IncomingWrite;
-import io.tidemark.replication.flow.Patience;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceRequest;
 import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
 
 /** A client's batch of one record that passes its partition's back-pressure. */
 final class TestWrite implements IncomingWrite {
     final ProduceResults results = new ProduceResults();
     String writer = "loader";
     long heldMs;
-    @Nullable
-    Patience patience;
+    long deadlineMs = NO_DEADLINE;
     boolean isAbandoned;
     boolean isDropped;
     boolean hasProceeded;
@@ -55,8 +52,8 @@ final class TestWrite implements IncomingWrite {
     }
 
     @Override
-    public @Nullable Patience patience() {
-        return patience;
+    public long deadlineMs() {
+        return deadlineMs;
     }
 
     @Override

@@ -2,12 +2,10 @@ package io.tidemark.broker.api.records;
 
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.replication.flow.IncomingWrite;
-import io.tidemark.replication.flow.Patience;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.ProduceRequest;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A batch of a Produce request on its way through its partition's back-pressure.
@@ -42,8 +40,8 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
     }
 
     @Override
-    public @Nullable Patience patience() {
-        return awaitsReplication() ? null : append.patience();
+    public long deadlineMs() {
+        return append.deadlineMs();
     }
 
     @Override

@@ -4,10 +4,8 @@ import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.RecordChecks;
-import io.tidemark.replication.flow.Patience;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaDeparture;
-import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.request.UncommittedBatch;
@@ -124,12 +122,9 @@ final class PartitionAppend implements ProduceListener {
         return request.heldMs();
     }
 
-    /** Returns the patience of an open append whose client does not wait for replication. */
-    Patience patience() {
-        ByteBuffer records = openBatch();
-        ProducerBuffer buffer = request.isOfOldProducer() ? ProducerBuffer.OLD : ProducerBuffer.CURRENT;
-        return buffer.patience(new RecordBatch().wrap(records, records.position()),
-                request.openAppends().size());
+    /** As {@link ProduceRequestState#deadlineMs}. */
+    long deadlineMs() {
+        return request.deadlineMs();
     }
 
     ClientConnection connection() {

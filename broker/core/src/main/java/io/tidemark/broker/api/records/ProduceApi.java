@@ -99,6 +99,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         }
         if (request.body().acks() != ProduceRequest.ALL || state.isOfOldProducer())
             announceAsyncWrites(state);
+        if (request.body().acks() != ProduceRequest.ALL)
+            state.setDeadline(clock.monotonicMs());
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
         for (PartitionAppend append : state.openAppends()) {
             if (images.isHandedOver(append.openTarget())) {

@@ -14,6 +14,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Countdown;
+import io.tidemark.replication.flow.IncomingWrite;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ final class ProduceRequestState {
     private final List<PartitionAppend> open = new ArrayList<>();
     private final Countdown left;
     private final Countdown unwritten;
+    private long deadlineMs = IncomingWrite.NO_DEADLINE;
 
     /**
      * @param images read again for the current leader, when a partition reports that this broker is not the leader
@@ -105,6 +107,17 @@ final class ProduceRequestState {
     /** Returns how long its connection has held the request back. */
     long heldMs() {
         return heldMs;
+    }
+
+    /** Limits the back-pressure on a request with acks 0 or 1. Called before its appends go to their shards. */
+    void setDeadline(long nowMs) {
+        deadlineMs = WriteDeadlines.of(connection(), isOfOldProducer)
+                .next(open.stream().map(PartitionAppend::openBatch).toList(), nowMs);
+    }
+
+    /** As {@link IncomingWrite#deadlineMs}. */
+    long deadlineMs() {
+        return deadlineMs;
     }
 
     private @Nullable TopicImage findTopic(ClusterImage image, TopicProduceData topic) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A member that has not been caught up for {@code replica.lag.time.max.ms} is removed, and so is one
  * that has held writers back for that long while another member copied much faster ({@link SlowBrokers}). A member that
  * still copies stays if {@code min.insync.replicas} requires it: without it, writers would not be faster but fail.
- * It also stays if the other followers are no better.
+ * It also stays if the other followers are no better, unless all of them lag and the leader may remain alone.
  * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs}, or longer if it is busy
  * ({@link TransferTimes}, {@link SilenceAllowance}), while a produce request has waited for it that long is
  * removed, as long as {@code min.insync.replicas} members remain, so that a hung broker does not
@@ -59,16 +59,21 @@ final class IsrPolicy {
     BrokerIds withoutLaggards(BrokerIds isr, long isrCaughtUpMs, int minInsync, long nowMs) {
         List<ReplicaProgress> copying = new ArrayList<>(0);
         BrokerIds left = isr;
+        BrokerIds keepingUp = isr;
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress follower = followers.get(i);
             if (!isLagging(follower, isrCaughtUpMs, nowMs))
                 continue;
+            keepingUp = keepingUp.minus(follower.brokerId());
             if (nowMs - Math.max(follower.lastAdvanceMs(), isrCaughtUpMs) > context.limits()
                     .replicaLagTimeMaxMs())
                 left = left.minus(follower.brokerId());
             else if (!isAsGoodAsTheOthers(follower, isr, nowMs))
                 copying.add(follower);
         }
+        // Without all laggards the high watermark does advance, and none of them can be elected.
+        if (minInsync == 1 && keepingUp.size() == 1)
+            return keepingUp;
         copying.sort(FURTHEST_BEHIND_FIRST);
         for (int i = 0; i < copying.size() && left.size() > minInsync; i++)
             left = left.minus(copying.get(i).brokerId());

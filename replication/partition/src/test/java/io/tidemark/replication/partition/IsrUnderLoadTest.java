@@ -72,6 +72,13 @@ class IsrUnderLoadTest {
     }
 
     @Test
+    void suchFollowersLeaveTogetherIfTheLeaderMayRemainAlone() {
+        it.run(() -> it.partition.reconfigure(it.log.config(), 1));
+        lagWhileBroker3CopiesEachSecond(2);
+        assertThat(it.proposed.element().brokers()).containsExactly(1);
+    }
+
+    @Test
     void laggingFollowerLeavesIfTheOtherHasMostOfWhatItLacks() {
         lagWhileBroker3CopiesEachSecond(6);
         assertThat(it.proposed.element().brokers()).containsExactly(1, 3);

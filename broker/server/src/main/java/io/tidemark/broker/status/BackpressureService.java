@@ -27,6 +27,9 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
     private static final long SLOW_BEHIND_MS = 250;
     private static final int SLOW_FACTOR = 4;
 
+    /** Held writers are ahead by about a second, so this lag is no passing one. */
+    static final long OUTRUN_BEHIND_MS = 10_000;
+
     @Override
     public List<NodeOperation<?>> operations() {
         return List.of(
@@ -58,7 +61,7 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
     private static List<HeldBackPartition> read(ShardReplicas shard, Set<String> topics) {
         return shard.partitions().stream()
                 .filter(each -> topics.isEmpty() || topics.contains(each.id().topic()))
-                .filter(each -> each.isLeader() && each.backpressure().isActive())
+                .filter(each -> each.isLeader() && (each.backpressure().isActive() || isOutrun(each)))
                 .map(BackpressureService::describe).toList();
     }
 
@@ -66,12 +69,22 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
         BackpressureView view = partition.backpressure();
         HeldBackPartition.Builder described = HeldBackPartition.newBuilder().setTopic(partition.id().topic())
                 .setPartition(partition.id().partition()).setUnreplicatedBytes(view.unreplicatedBytes())
-                .setHeaviestWriter(view.heaviestWriter());
+                .setHeaviestWriter(view.heaviestWriter()).setIsOutrun(isOutrun(partition));
         List<FollowerView> followers = partition.followers();
         OptionalInt slow = view.isPaced() ? catchingUpFollower(followers)
                 : slowFollower(followers, partition.log().logEndOffset());
         slow.ifPresent(described::setSlowFollower);
         return described.build();
+    }
+
+    private static boolean isOutrun(Partition partition) {
+        return partition.backpressure().hasOverrun()
+                && isAnyMemberFarBehind(partition.followers(), partition.log().logEndOffset());
+    }
+
+    static boolean isAnyMemberFarBehind(List<FollowerView> followers, long logEndOffset) {
+        return followers.stream().anyMatch(each -> each.inSync() && each.logEndOffset() < logEndOffset
+                && each.behindMs() >= OUTRUN_BEHIND_MS);
     }
 
     /** Returns the follower outside the ISR that has fetched last. */

@@ -74,6 +74,6 @@ class BacklogDrainTest {
             long endOffset) {
         return new ReplicaReading(new TopicIdPartition(Uuid.ONE_UUID, partition, "events"), isLeader, false,
                 true, 3, isr, MIN_ISR, endOffset, 1, 0, highWatermark, highWatermark, endOffset,
-                new BackpressureView(endOffset - highWatermark, 0, 0, false, "", false));
+                new BackpressureView(endOffset - highWatermark, 0, 0, false, "", false, false));
     }
 }

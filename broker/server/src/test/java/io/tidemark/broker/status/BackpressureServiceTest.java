@@ -39,6 +39,16 @@ class BackpressureServiceTest {
     }
 
     @Test
+    void onlyAMemberThatLacksOldRecordsIsFarBehind() {
+        long ms = BackpressureService.OUTRUN_BEHIND_MS;
+        assertThat(BackpressureService.isAnyMemberFarBehind(List.of(member(2, 1, ms)), END)).isTrue();
+        assertThat(BackpressureService.isAnyMemberFarBehind(
+                List.of(member(2, 1, ms - 1), member(3, 0, ms), new FollowerView(4, 0, 0, ms, 0, false)),
+                END))
+                .isFalse();
+    }
+
+    @Test
     void onlyMembersOfTheIsrAreCompared() {
         assertThat(slow(member(2, 500, 900), new FollowerView(3, 0, 0, 60_000, 0, false))).isEmpty();
     }

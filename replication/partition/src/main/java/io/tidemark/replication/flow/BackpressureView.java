@@ -10,6 +10,7 @@ package io.tidemark.replication.flow;
  * @param heaviestWriter the client that has sent most of the bytes that were held back, or one of them if none has sent
  *     more than half; empty unless {@code isActive}
  * @param isPaced whether the writers' rate is limited now, so that a follower outside the ISR catches up
+ * @param hasOverrun whether a write has passed the full window at its deadline since the followers last had everything
  */
 public record BackpressureView(long unreplicatedBytes, int heldWrites, long heldMs, boolean isActive,
-        String heaviestWriter, boolean isPaced) {}
+        String heaviestWriter, boolean isPaced, boolean hasOverrun) {}

@@ -170,10 +170,10 @@ final class HeldWrites {
         countedMs = nowMs;
     }
 
-    BackpressureView view(long unreplicatedBytes, boolean isPaced, long nowMs) {
+    BackpressureView view(long unreplicatedBytes, boolean isPaced, boolean hasOverrun, long nowMs) {
         countTime(nowMs);
         boolean isActive = isActive(nowMs);
         return new BackpressureView(unreplicatedBytes, writes.size(), heldMs, isActive,
-                isActive ? heaviestWriter : "", isPaced);
+                isActive ? heaviestWriter : "", isPaced, hasOverrun);
     }
 }

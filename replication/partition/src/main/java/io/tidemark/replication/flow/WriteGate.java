@@ -31,6 +31,7 @@ public final class WriteGate {
     private final HeldWrites held = new HeldWrites();
     private CatchUpPace.@Nullable Share catchUp;
     private int catchingUpFollowers;
+    private boolean hasOverrun;
     private boolean isReleaseScheduled;
     private boolean isDeadlineCheckScheduled;
 
@@ -65,13 +66,16 @@ public final class WriteGate {
             write.proceed();
             return;
         }
-        if (!held.hasWriteOf(write.connection()) && (tryTakeReserve(write) || isDue(write))) {
+        boolean isNext = !held.hasWriteOf(write.connection());
+        if (isNext && tryTakeReserve(write)) {
             finish(write);
-            return;
+        } else if (isNext && isDue(write)) {
+            overrun(write);
+        } else {
+            held.add(write, shared.nowMs());
+            shared.markSaturated();
+            releaseSoon();
         }
-        held.add(write, shared.nowMs());
-        shared.markSaturated();
-        releaseSoon();
     }
 
     /**
@@ -125,7 +129,8 @@ public final class WriteGate {
     }
 
     public BackpressureView view() {
-        return held.view(window.unreplicatedBytes(), catchUp != null && catchUp.isPaced(), shared.nowMs());
+        return held.view(window.unreplicatedBytes(), catchUp != null && catchUp.isPaced(), hasOverrun,
+                shared.nowMs());
     }
 
     // ---- events of the leader
@@ -157,6 +162,7 @@ public final class WriteGate {
         if (!held.isEmpty() && shared.span().isContended(shared.nowMs()))
             shared.span().markBacklog(neededSpanMs.getAsLong());
         window.replicated(records, remainingRecords);
+        hasOverrun &= remainingRecords > 0;
         releaseSoon();
     }
 
@@ -180,6 +186,7 @@ public final class WriteGate {
     /** Called when the replica has stopped leading. */
     public void reset() {
         window.clear();
+        hasOverrun = false;
         setCatchingUp(0);
         shared.stopAwaiting(this);
         releaseSoon();
@@ -220,7 +227,7 @@ public final class WriteGate {
         shared.shard().schedule(Math.clamp(delayMs, MIN_DEADLINE_CHECK_MS, MAX_DEADLINE_CHECK_MS), () -> {
             isDeadlineCheckScheduled = false;
             if (diskDelayMs.getAsLong() == 0)
-                held.removeDue(shared.nowMs()).forEach(WriteGate::finish);
+                held.removeDue(shared.nowMs()).forEach(this::overrun);
             releaseSoon();
         });
     }
@@ -256,6 +263,11 @@ public final class WriteGate {
         int bytes = write.bytes();
         finish(write);
         return bytes;
+    }
+
+    private void overrun(IncomingWrite due) {
+        hasOverrun = true;
+        finish(due);
     }
 
     private static void finish(IncomingWrite write) {

@@ -271,6 +271,17 @@ class BackpressureTest {
     }
 
     @Test
+    void overrunIsReportedUntilTheFollowersHaveEverything() {
+        flood(FIRST_WINDOW);
+        assertThat(view().hasOverrun()).isFalse();
+        writeDueIn(0, "job");
+        followersReach(FIRST_WINDOW);
+        assertThat(view().hasOverrun()).isTrue();
+        followersReach(FIRST_WINDOW + 1);
+        assertThat(view().hasOverrun()).isFalse();
+    }
+
+    @Test
     void impatientWriteStaysBehindAPatientOneOfItsConnection() {
         flood(FIRST_WINDOW + 1);
         TestWrite write = impatientWrite("loader");
@@ -311,6 +322,6 @@ class BackpressureTest {
         followersReach(FIRST_WINDOW);
         followersReach(it.log.logEndOffset());
         it.passMs(10_000);
-        assertThat(view()).isEqualTo(new BackpressureView(0, 0, 300, false, "", false));
+        assertThat(view()).isEqualTo(new BackpressureView(0, 0, 300, false, "", false, false));
     }
 }

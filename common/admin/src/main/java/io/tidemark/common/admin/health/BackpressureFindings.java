@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reports each leader that holds writers back. That is a notice, since nothing has failed and nothing is at risk. */
+/**
+ * Reports each leader that holds writers back. That is a notice, since nothing has failed and nothing is at risk, unless the
+ * writers have outrun the followers all the same.
+ */
 final class BackpressureFindings {
     /** A partition as the metadata and its leader describe it. */
     private record SlowedPartition(ObservedPartition observed, HeldBackPartition status) {
@@ -31,7 +34,11 @@ final class BackpressureFindings {
         for (ObservedNode node : cluster.nodes()) {
             List<SlowedPartition> slowed = slowedOn(node, cluster);
             List<SlowedPartition> paced = slowed.stream().filter(SlowedPartition::awaitsCatchUp).toList();
-            if (!paced.isEmpty())
+            List<SlowedPartition> outrun = slowed.stream().filter(each -> each.status().getIsOutrun())
+                    .toList();
+            if (!outrun.isEmpty())
+                findings.add(describeOutrun(node.id(), outrun));
+            else if (!paced.isEmpty())
                 findings.add(describeCatchUp(node.id(), paced));
             else if (!slowed.isEmpty())
                 findings.add(describe(node.id(), slowed));
@@ -53,6 +60,21 @@ final class BackpressureFindings {
         return slowed;
     }
 
+    private static String unreplicated(List<SlowedPartition> slowed) {
+        return Wording.bytes(slowed.stream().mapToLong(each -> each.status().getUnreplicatedBytes()).sum());
+    }
+
+    private static HealthFinding describeOutrun(int leader, List<SlowedPartition> outrun) {
+        PartitionNames names = PartitionNames.of(outrun.stream().map(SlowedPartition::observed).toList());
+        return new HealthFinding("followersOutrun", Severity.DEGRADED, Subject.broker(leader), null,
+                "Broker %d has %s of %s that are not yet replicated, and a change of leader would lose them."
+                        .formatted(leader, unreplicated(outrun), names.counted("partition")),
+                "Writers with acks 0 or 1 have sent faster than the followers copy.",
+                "Stop or limit those writers, and wait for the followers before you restart broker " + leader
+                        + " or move its partitions.")
+                .about(List.of(leader)).affecting(names);
+    }
+
     private static HealthFinding describeCatchUp(int leader, List<SlowedPartition> paced) {
         PartitionNames names = PartitionNames.of(paced.stream().map(SlowedPartition::observed).toList());
         int follower = paced.getFirst().status().getSlowFollower();
@@ -68,7 +90,7 @@ final class BackpressureFindings {
         String problem = "Broker %d holds back the writers of %s, with %s not yet replicated.".formatted(
                 leader,
                 names.counted("partition"),
-                Wording.bytes(slowed.stream().mapToLong(each -> each.status().getUnreplicatedBytes()).sum()));
+                unreplicated(slowed));
         String writer = heaviestWriter(slowed).map(" The heaviest writer appears to be %s."::formatted)
                 .orElse("");
         return slowFollower(slowed)

@@ -33,6 +33,19 @@ class BackpressureFindingsTest {
     }
 
     @Test
+    void acknowledgedRecordsThatOnlyTheLeaderHasAreARisk() {
+        hold(0);
+        hold(1).setIsOutrun(true);
+
+        assertThat(HealthFinding.isWell(cluster.findings())).isFalse();
+        assertThat(cluster.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.code()).isEqualTo("followersOutrun");
+            assertThat(finding.text()).contains("orders-1", "before you restart broker 1")
+                    .doesNotContain("orders-0");
+        });
+    }
+
+    @Test
     void aWithheldWriterIsNotMentioned() {
         hold(0);
 

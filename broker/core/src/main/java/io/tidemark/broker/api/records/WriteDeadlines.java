@@ -29,6 +29,8 @@ final class WriteDeadlines {
     /** Keeps the differences of timestamps from overflowing. */
     private static final long MAX_TIMESTAMP = Long.MAX_VALUE / 4;
 
+    private static final long UNKNOWN = Long.MIN_VALUE;
+
     private static final AttributeKey<WriteDeadlines> KEY = AttributeKey.valueOf(WriteDeadlines.class,
             "state");
 
@@ -37,8 +39,8 @@ final class WriteDeadlines {
     private final long msPerBatch;
     private long lastDeadlineMs = Long.MAX_VALUE / 2;
 
-    /** The smallest age of any request so far, which is taken for the offset of the client's clock. */
-    private long leastAgeMs = Long.MAX_VALUE;
+    /** The age of the first request, which is taken for the offset of the client's clock. */
+    private long firstAgeMs = UNKNOWN;
 
     /**
      * A sixth of the timeout is the longest single wait, and two thirds drain a full buffer. A lag may take half of it,
@@ -68,8 +70,10 @@ final class WriteDeadlines {
             buffered += Math.clamp(batch.recordCount(), 1, Math.ceilDiv(batch.sizeInBytes(), BATCH_BYTES));
         }
         long ageMs = nowMs - oldestTimestamp;
-        leastAgeMs = Math.min(leastAgeMs, ageMs);
-        long holdMs = Math.clamp(maxLagMs - (ageMs - leastAgeMs), 0, maxHoldMs);
+        if (firstAgeMs == UNKNOWN)
+            firstAgeMs = ageMs;
+        // Timestamps that gain on the clock, as in a replay, may hide any lag.
+        long holdMs = Math.clamp(maxLagMs - Math.abs(ageMs - firstAgeMs), 0, maxHoldMs);
         lastDeadlineMs = Math.clamp(lastDeadlineMs + buffered * msPerBatch, nowMs, nowMs + holdMs);
         return lastDeadlineMs;
     }

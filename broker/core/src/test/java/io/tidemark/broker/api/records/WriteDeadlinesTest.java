@@ -26,7 +26,7 @@ class WriteDeadlinesTest {
         WriteDeadlines replay = new WriteDeadlines(timeoutMs);
         long nowMs = 0;
         for (int i = 0; i < WriteDeadlines.BUFFER_BATCHES; i++)
-            nowMs = replay.next(List.of(batch(i * 60_000L, 100, 150)), nowMs);
+            nowMs = replay.next(List.of(batch(nowMs, 100, 150)), nowMs);
         assertThat(nowMs).isBetween(timeoutMs * 3L / 4, timeoutMs * 9L / 10);
     }
 
@@ -59,6 +59,12 @@ class WriteDeadlinesTest {
             lagMs = Math.max(lagMs, nowMs - createdMs);
         }
         assertThat(lagMs).isEqualTo(WriteDeadlines.OLD_TIMEOUT_MS / 2);
+    }
+
+    @Test
+    void replayOfOldRecordsIsNotHeldBackOnceItsTimestampsHaveGainedOnTheClock() {
+        assertThat(deadlines.next(List.of(createdAt(-86_400_000)), 0)).isEqualTo(5_000);
+        assertThat(deadlines.next(List.of(createdAt(-86_380_000)), 100)).isEqualTo(100);
     }
 
     @Test

@@ -229,6 +229,16 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
         return node.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) == ConfigSource.DEFAULT_CONFIG;
     }
 
+    @Override
+    public void reportBacklog(TopicIdPartition partition, long nowMs) {
+        asyncWrites.recordBacklog(partition.topicId(), nowMs);
+    }
+
+    /** Returns whether a leader of any of the {@link #asyncTopics} has recently reported a backlog. */
+    public boolean hasAsyncBacklog(long nowMs) {
+        return asyncWrites.hasBacklog(nowMs);
+    }
+
     /** Returns whether a topic is among the {@link #asyncTopics}. */
     public boolean hasAsyncWrites(Uuid topicId, long nowMs) {
         return asyncWrites.covers(topicId, nowMs);

@@ -17,8 +17,22 @@ final class RecentAsyncWrites {
     /** For how long a write counts. That covers writers with pauses, and keeps changes of the metadata rare. */
     static final long RETENTION_MS = TimeUnit.HOURS.toMillis(1);
 
+    /** For how long a backlog counts. Leaders look for one only from time to time, and may miss it. */
+    static final long BACKLOG_RETENTION_MS = 10_000;
+
     private final ConcurrentSkipListMap<Uuid, Long> lastWriteMs = new ConcurrentSkipListMap<>();
     private volatile long lastOverflowMs = Long.MIN_VALUE;
+    private volatile long lastBacklogMs = Long.MIN_VALUE;
+
+    void recordBacklog(Uuid topicId, long nowMs) {
+        if (covers(topicId, nowMs))
+            lastBacklogMs = nowMs;
+    }
+
+    /** Returns whether the followers of any of the topics have recently had a backlog. */
+    boolean hasBacklog(long nowMs) {
+        return lastBacklogMs > nowMs - BACKLOG_RETENTION_MS;
+    }
 
     void record(Uuid topicId, long nowMs) {
         if (lastWriteMs.size() < AsyncTopicsField.MAX_TOPICS || lastWriteMs.containsKey(topicId))

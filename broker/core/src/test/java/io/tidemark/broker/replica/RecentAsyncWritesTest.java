@@ -25,6 +25,16 @@ class RecentAsyncWritesTest {
     }
 
     @Test
+    void onlyARecentBacklogOfOneOfTheTopicsCounts() {
+        writes.record(topic(1), 0);
+        writes.recordBacklog(topic(2), 0);
+        assertThat(writes.hasBacklog(0)).isFalse();
+        writes.recordBacklog(topic(1), 0);
+        assertThat(writes.hasBacklog(RecentAsyncWrites.BACKLOG_RETENTION_MS - 1)).isTrue();
+        assertThat(writes.hasBacklog(RecentAsyncWrites.BACKLOG_RETENTION_MS)).isFalse();
+    }
+
+    @Test
     void beyondTheBoundEveryTopicCounts() {
         for (int i = 0; i < AsyncTopicsField.MAX_TOPICS; i++)
             writes.record(topic(i), 0);

@@ -94,6 +94,7 @@ final class StallMonitor implements StallSource {
         addStalledDirectories(report);
         addStalledOpenings(report);
         probe.lastBegunMs().ifPresent(ms -> report.setProbeAgeMs(clock.monotonicMs() - ms));
+        report.setHasAsyncBacklog(images.hasAsyncBacklog(clock.monotonicMs()));
         return report.setRecentDelayMs(delays.recentDelayMs()).build();
     }
 

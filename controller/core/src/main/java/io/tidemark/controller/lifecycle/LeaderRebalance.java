@@ -17,7 +17,8 @@ final class LeaderRebalance implements Supplier<@Nullable Sweep> {
     /** How long a broker that has returned must work first, unless the interval is shorter. */
     static final long STEADY_MS = 10_000;
 
-    private record Checked(long metadataOffset, Set<Integer> steady, Set<Integer> onProbation) {}
+    private record Checked(long metadataOffset, Set<Integer> steady, Set<Integer> onProbation,
+            Set<Integer> withBacklog) {}
 
     private final Supplier<ClusterImage> image;
     private final BrokerPatience patience;
@@ -42,10 +43,10 @@ final class LeaderRebalance implements Supplier<@Nullable Sweep> {
                 image.get().brokers().all().stream().map(BrokerImage::id)
                         .filter(id -> patience.hasWorkedFor(id, steadyMs) && !stalls.isStalled(id))
                         .collect(Collectors.toSet()),
-                isIntervalConfigured ? Set.of() : patience.onProbation());
+                isIntervalConfigured ? Set.of() : patience.onProbation(), stalls.withAsyncBacklog());
         if (now.equals(last))
             return null;
         last = now;
-        return new PreferredLeaderSweep(now.steady()::contains, now.onProbation());
+        return new PreferredLeaderSweep(now.steady()::contains, now.onProbation(), now.withBacklog());
     }
 }

@@ -86,6 +86,11 @@ final class StalledBrokers {
         return swept.keySet();
     }
 
+    /** Returns the brokers whose async topics would lose many records at a change of leader. */
+    Set<Integer> withAsyncBacklog() {
+        return brokers(each -> each.report().getHasAsyncBacklog());
+    }
+
     boolean isStuck(int brokerId) {
         ReportedCondition condition = conditions.get(brokerId);
         return condition != null && condition.report().getStuckMs() > 0;

@@ -58,6 +58,25 @@ class DeferredFencingTest {
     }
 
     @Test
+    void asyncTopicsStayWithALeaderThatHasABacklog() {
+        start(ONLY_CLICKS);
+        brokers.get(1).reportStalls(() -> StallReport.newBuilder().setHasAsyncBacklog(true).build());
+        fixture.runForMs(1_000);
+        fixture.write(List.of(
+                new PartitionChangeBuilder(LifecycleFixture.TOPIC, 0, fixture.partition(0)).leader(2)
+                        .toRecord()
+                        .orElseThrow(),
+                new PartitionChangeBuilder(CLICKS, 0, clicks(0)).leader(2).toRecord().orElseThrow()));
+
+        fixture.runForMs(60_000);
+        assertThat(fixture.partition(0).leader()).isEqualTo(1);
+        assertThat(clicks(0).leader()).isEqualTo(2);
+        brokers.get(1).reportStalls(StallReport::getDefaultInstance);
+        fixture.runForMs(20_000);
+        assertThat(clicks(0).leader()).isEqualTo(1);
+    }
+
+    @Test
     void outageDoesNotCountAsALateHeartbeat() {
         start(ONLY_CLICKS);
         brokers.getFirst().hang();

@@ -56,6 +56,10 @@ final class ReplicationWindow {
         return total <= MIN_BYTES || bytes <= creditBytes || total <= size(shared.nowMs());
     }
 
+    boolean isOverfull() {
+        return unreplicatedBytes > size(shared.nowMs());
+    }
+
     /** Takes room from the reserve for light writers, if that has enough. */
     boolean tryTakeReserve(long bytes) {
         if (bytes > reserveBytes)

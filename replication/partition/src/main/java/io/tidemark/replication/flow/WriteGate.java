@@ -123,6 +123,11 @@ public final class WriteGate {
         return !held.isEmpty();
     }
 
+    /** Returns whether the followers are behind by more than the time of one window, or would be without this gate. */
+    public boolean hasBacklog() {
+        return isHolding() || window.isOverfull();
+    }
+
     /** Returns since when the oldest unreplicated records have waited without any progress. */
     public long progressMs() {
         return window.progressMs();

@@ -89,7 +89,15 @@ public interface ClusterMetadata {
      */
     default void reportAsyncWrite(TopicIdPartition partition, long nowMs) {}
 
-    /** Returns whether the controllers can be expected to record such a report, and have not done so yet. */
+    /**
+     * Reports that the followers of a leader do not keep up with its writers. If those use acks 0 or 1, the controllers do
+     * not move the leadership without need.
+     *
+     * @param nowMs in milliseconds of the monotonic clock
+     */
+    default void reportBacklog(TopicIdPartition partition, long nowMs) {}
+
+    /** Returns whether the controllers can be expected to record an {@linkplain #reportAsyncWrite async write}, and have not done so yet. */
     default boolean awaitsAsyncTopic(TopicIdPartition partition) {
         return false;
     }

@@ -413,6 +413,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         deletes.check();
         isr.checkLag();
         appends.delayedAcks().release(local.log().highWatermark());
+        if (gate.hasBacklog())
+            context.cluster().reportBacklog(local.id(), context.nowMs());
         recheckGate();
     }
 

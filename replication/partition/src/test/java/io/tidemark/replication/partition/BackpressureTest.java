@@ -282,6 +282,16 @@ class BackpressureTest {
     }
 
     @Test
+    void backlogIsReportedWhileItExceedsTheWindow() {
+        flood(FIRST_WINDOW);
+        it.call(() -> it.partition.checkLag(false));
+        assertThat(it.backlogReports).isOne();
+        followersReach(FIRST_WINDOW - 1);
+        it.call(() -> it.partition.checkLag(false));
+        assertThat(it.backlogReports).isOne();
+    }
+
+    @Test
     void impatientWriteStaysBehindAPatientOneOfItsConnection() {
         flood(FIRST_WINDOW + 1);
         TestWrite write = impatientWrite("loader");

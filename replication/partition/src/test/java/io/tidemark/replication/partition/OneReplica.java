@@ -97,6 +97,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     boolean isSessionExpired;
     boolean mayLackElections;
+    int backlogReports;
     long answeredMs = Long.MAX_VALUE;
     long resumedMs = Long.MIN_VALUE;
     boolean isLeaderStale;
@@ -282,6 +283,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     @Override
     public void reportAsyncWrite(TopicIdPartition partition, long nowMs) {
         asyncReports++;
+    }
+
+    @Override
+    public void reportBacklog(TopicIdPartition partition, long nowMs) {
+        backlogReports++;
     }
 
     @Override

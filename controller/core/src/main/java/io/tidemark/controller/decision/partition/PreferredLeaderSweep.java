@@ -32,20 +32,23 @@ public final class PreferredLeaderSweep implements Sweep {
     private final PartitionWalk moving = new PartitionWalk();
     private final IntPredicate isSteady;
     private final Set<Integer> onProbation;
+    private final Set<Integer> withBacklog;
     private Set<Integer> outOfBalance = Set.of();
     private int moved;
     private boolean done;
 
     public PreferredLeaderSweep() {
-        this(_ -> true, Set.of());
+        this(_ -> true, Set.of(), Set.of());
     }
 
     /**
      * Creates a sweep that elects only the brokers that are steady.
      *
      * @param onProbation brokers that get no async topics, whose writers would lose records at another failure
+     * @param withBacklog brokers that keep their async topics, since the followers lack acknowledged records
      */
-    public PreferredLeaderSweep(IntPredicate isSteady, Set<Integer> onProbation) {
+    public PreferredLeaderSweep(IntPredicate isSteady, Set<Integer> onProbation, Set<Integer> withBacklog) {
+        this.withBacklog = withBacklog;
         this.onProbation = onProbation;
         this.isSteady = isSteady;
     }
@@ -90,7 +93,8 @@ public final class PreferredLeaderSweep implements Sweep {
     }
 
     private boolean isWithheld(ClusterImage image, TopicImage topic, PartitionImage partition) {
-        return onProbation.contains(partition.preferredLeader()) && image.brokers().isAsyncTopic(topic.id());
+        return (onProbation.contains(partition.preferredLeader()) || withBacklog.contains(partition.leader()))
+                && image.brokers().isAsyncTopic(topic.id());
     }
 
     private @Nullable MetadataRecord visit(PartitionDecisions partitions, TopicImage topic, int partition,

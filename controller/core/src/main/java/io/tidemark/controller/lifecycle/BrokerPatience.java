@@ -142,7 +142,7 @@ final class BrokerPatience {
         return past != null && past.hasWorkedFor(ms);
     }
 
-    /** Returns the brokers that were fenced or replaced against their will, and have not worked for long since. */
+    /** Returns the brokers that were fenced, also at a restart, or replaced, and have not worked for long since. */
     Set<Integer> onProbation() {
         return Set.copyOf(onProbation);
     }

@@ -294,6 +294,12 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     }
 
     @Override
+    public boolean isLeaving(TopicIdPartition partition) {
+        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
+        return known != null && known.removingReplicas().contains(node.nodeId());
+    }
+
+    @Override
     public boolean isEligible(TopicIdPartition partition, int brokerId) {
         TopicImage topic = image.topics().topic(partition.topicId());
         if (topic == null || partition.partition() >= topic.partitions().size())

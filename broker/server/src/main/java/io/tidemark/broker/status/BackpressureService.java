@@ -27,9 +27,6 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
     private static final long SLOW_BEHIND_MS = 250;
     private static final int SLOW_FACTOR = 4;
 
-    /** Held writers are ahead by about a second, so this lag is no passing one. */
-    static final long OUTRUN_BEHIND_MS = 10_000;
-
     @Override
     public List<NodeOperation<?>> operations() {
         return List.of(
@@ -79,12 +76,8 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
 
     private static boolean isOutrun(Partition partition) {
         return partition.backpressure().hasOverrun()
-                && isAnyMemberFarBehind(partition.followers(), partition.log().logEndOffset());
-    }
-
-    static boolean isAnyMemberFarBehind(List<FollowerView> followers, long logEndOffset) {
-        return followers.stream().anyMatch(each -> each.inSync() && each.logEndOffset() < logEndOffset
-                && each.behindMs() >= OUTRUN_BEHIND_MS);
+                && partition.followers().stream()
+                        .anyMatch(each -> each.isFarBehind(partition.log().logEndOffset()));
     }
 
     /** Returns the follower outside the ISR that has fetched last. */

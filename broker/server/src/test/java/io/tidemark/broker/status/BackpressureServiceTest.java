@@ -40,12 +40,10 @@ class BackpressureServiceTest {
 
     @Test
     void onlyAMemberThatLacksOldRecordsIsFarBehind() {
-        long ms = BackpressureService.OUTRUN_BEHIND_MS;
-        assertThat(BackpressureService.isAnyMemberFarBehind(List.of(member(2, 1, ms)), END)).isTrue();
-        assertThat(BackpressureService.isAnyMemberFarBehind(
-                List.of(member(2, 1, ms - 1), member(3, 0, ms), new FollowerView(4, 0, 0, ms, 0, false)),
-                END))
-                .isFalse();
+        long ms = FollowerView.FAR_BEHIND_MS;
+        assertThat(member(2, 1, ms).isFarBehind(END)).isTrue();
+        assertThat(List.of(member(2, 1, ms - 1), member(3, 0, ms), new FollowerView(4, 0, 0, ms, 0, false)))
+                .noneMatch(each -> each.isFarBehind(END));
     }
 
     @Test

@@ -128,6 +128,11 @@ public final class WriteGate {
         return isHolding() || window.isOverfull();
     }
 
+    /** As {@link BackpressureView#hasOverrun}. */
+    public boolean hasOverrun() {
+        return hasOverrun;
+    }
+
     /** Returns since when the oldest unreplicated records have waited without any progress. */
     public long progressMs() {
         return window.progressMs();

@@ -25,6 +25,9 @@ public final class IsrTracker {
 
         /** Called when a broker was found silent; must call {@link #removeSilent} if a produce request waits. */
         void checkSilentFollowers();
+
+        /** Returns whether writers with acks 0 or 1 have passed a full window since the followers last had everything. */
+        boolean hasOverrun();
     }
 
     /** A follower grows its fetches until each takes four round trips. The rest is a margin. */
@@ -325,8 +328,14 @@ public final class IsrTracker {
         if (isMember(brokerId) || !negotiation.isFree())
             return;
         BrokerIds joined = policy.withJoiners(registration.isr());
-        if (joined.contains(brokerId))
+        if (joined.contains(brokerId) && !wouldLoseBacklog())
             negotiation.propose(registration, joined);
+    }
+
+    /** A join may complete a reassignment, and the next leader would lack records that were acknowledged long ago. */
+    private boolean wouldLoseBacklog() {
+        return listener.hasOverrun() && !isUnderMinIsr() && context.cluster().isLeaving(local.id())
+                && followers().stream().anyMatch(each -> each.isFarBehind(local.log().logEndOffset()));
     }
 
     /**

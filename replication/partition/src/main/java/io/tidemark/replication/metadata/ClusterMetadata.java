@@ -32,6 +32,11 @@ public interface ClusterMetadata {
         return false;
     }
 
+    /** Returns whether a reassignment is removing this broker from the replicas of a partition. */
+    default boolean isLeaving(TopicIdPartition partition) {
+        return false;
+    }
+
     /**
      * Returns whether this broker has had no response from the controllers for so long that they may have fenced it
      * and elected other leaders for its partitions.

@@ -208,6 +208,11 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     }
 
     @Override
+    public boolean hasOverrun() {
+        return gate.hasOverrun();
+    }
+
+    @Override
     public void proposalRefused() {
         advanceHighWatermark();
     }

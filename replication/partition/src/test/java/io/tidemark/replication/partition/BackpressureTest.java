@@ -292,6 +292,23 @@ class BackpressureTest {
     }
 
     @Test
+    void reassignmentDoesNotReplaceTheLeaderUntilItsBacklogIsCopied() {
+        it.lead(1, 1, 2);
+        it.isLeaving = true;
+        for (int i = 0; i < 20; i++)
+            writeDueIn(0, "job");
+        for (int offset = 1; offset <= 12; offset++) {
+            it.passMs(1_000);
+            it.followerFetches(2, offset, 1);
+        }
+        it.followerFetches(3, 12, 1);
+        assertThat(it.proposed).isEmpty();
+
+        followersReach(20);
+        assertThat(it.proposed.element().brokers()).containsExactly(1, 2, 3);
+    }
+
+    @Test
     void impatientWriteStaysBehindAPatientOneOfItsConnection() {
         flood(FIRST_WINDOW + 1);
         TestWrite write = impatientWrite("loader");

@@ -97,6 +97,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     boolean isSessionExpired;
     boolean mayLackElections;
+    boolean isLeaving;
     int backlogReports;
     long answeredMs = Long.MAX_VALUE;
     long resumedMs = Long.MIN_VALUE;
@@ -308,6 +309,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     @Override
     public boolean isAlive(int brokerId) {
         return alive.contains(brokerId);
+    }
+
+    @Override
+    public boolean isLeaving(TopicIdPartition partition) {
+        return isLeaving;
     }
 
     @Override

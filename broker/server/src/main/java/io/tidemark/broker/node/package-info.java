@@ -5,8 +5,8 @@
  * <pre>
  *   addresses reserved -> controller, if it has that role -> cluster id -> logs open -> registered -> metadata applied
  *                      -> unfenced -> listeners accept connections: the node serves
- *   stop: another controller active -> partitions led by others -> listeners closed -> shards stopped
- *               -> logs closed cleanly -> controller stopped
+ *   stop: another controller active -> backlog copied by the followers -> partitions led by others
+ *               -> listeners closed -> shards stopped -> logs closed cleanly -> controller stopped
  * </pre>
  *
  * <p>The addresses are reserved first, since the broker registers with them, and since an operator should learn

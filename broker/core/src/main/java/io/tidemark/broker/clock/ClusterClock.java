@@ -3,6 +3,7 @@ package io.tidemark.broker.clock;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.port.Clock;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +24,14 @@ public final class ClusterClock implements Clock {
     private record Comparison(long agreedMs, long atNanos, long aheadMs) {}
 
     private final Clock machine;
+    private final IntSupplier congestionMs;
     private volatile @Nullable Comparison last;
     private int confirmations;
     private boolean isReported;
 
-    public ClusterClock(Clock machine) {
+    /** @param congestionMs how long the network may have delayed the requests that carry the nodes' times */
+    public ClusterClock(Clock machine, IntSupplier congestionMs) {
+        this.congestionMs = congestionMs;
         this.machine = machine;
     }
 
@@ -55,15 +59,17 @@ public final class ClusterClock implements Clock {
     }
 
     /**
-     * Called when the clock was compared with those of the other nodes.
+     * Called when the clock was compared with those of the other nodes. A difference that congestion explains is ignored.
      *
      * @param wallMs what it showed then
      * @param atNanos when that was, by the monotonic clock
      * @param aheadMs how far it was ahead of most nodes; negative if it was behind
      */
     public void onCompared(long wallMs, long atNanos, long aheadMs) {
-        last = new Comparison(wallMs - aheadMs, atNanos, aheadMs);
         boolean differs = Math.abs(aheadMs) > MAX_DIFFERENCE_MS;
+        if (differs && Math.abs(aheadMs) <= congestionMs.getAsInt())
+            return;
+        last = new Comparison(wallMs - aheadMs, atNanos, aheadMs);
         confirmations = differs ? Math.min(CONFIRMATIONS, confirmations + 1) : 0;
         if (confirmations == CONFIRMATIONS && !isReported) {
             isReported = true;

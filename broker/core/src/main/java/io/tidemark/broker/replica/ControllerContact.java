@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -28,6 +29,7 @@ public final class ControllerContact {
     private final Clock clock;
     private final long expiresAfterNanos;
     private final long halfSessionNanos;
+    private final IntSupplier congestionMs;
 
     /** For each registered broker that has fetched during a long silence, when its next fetch is overdue. */
     private final Map<Integer, Long> fetchOverdueNanos = new ConcurrentHashMap<>();
@@ -46,8 +48,14 @@ public final class ControllerContact {
     private volatile long slowSessionNanos;
     private volatile boolean hasResponse;
 
-    /** @param sessionMs the session timeout after which the controllers fence a silent broker */
-    public ControllerContact(Clock clock, long sessionMs) {
+    /**
+     * Begins without a response.
+     *
+     * @param sessionMs the session timeout after which the controllers fence a silent broker
+     * @param congestionMs how much longer a running node may be silent on the network as it is now
+     */
+    public ControllerContact(Clock clock, long sessionMs, IntSupplier congestionMs) {
+        this.congestionMs = congestionMs;
         this.clock = clock;
         expiresAfterNanos = TimeUnit.MILLISECONDS.toNanos(sessionMs + TAKE_OVER_MS);
         halfSessionNanos = TimeUnit.MILLISECONDS.toNanos(sessionMs) / 2;
@@ -149,7 +157,12 @@ public final class ControllerContact {
 
     /** Returns whether the controllers may have fenced this broker and elected other leaders by now. */
     public boolean isSessionExpired() {
-        return hasResponse
-                && clock.monotonicNanos() - lastAnsweredNanos > Math.max(expiresAfterNanos, slowSessionNanos);
+        long silentNanos = clock.monotonicNanos() - lastAnsweredNanos;
+        return hasResponse && silentNanos > Math.max(expiresAfterNanos, slowSessionNanos)
+                && silentNanos > expiresAfterNanos + TimeUnit.MILLISECONDS.toNanos(congestionMs());
+    }
+
+    int congestionMs() {
+        return congestionMs.getAsInt();
     }
 }

@@ -77,6 +77,11 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     }
 
     @Override
+    public int congestionMs() {
+        return contact == null ? 0 : contact.congestionMs();
+    }
+
+    @Override
     public boolean mayLackElections() {
         return contact != null && contact.mayLackElections();
     }

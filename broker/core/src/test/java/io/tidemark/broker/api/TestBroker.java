@@ -143,7 +143,7 @@ public final class TestBroker implements AutoCloseable {
     /** The other brokers, which are unreachable by default. */
     public volatile Peers peers = (_, _, _, _, callback) -> callback.accept(null);
     public final OpenRequests requests = new OpenRequests();
-    private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE, 1_500);
+    private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE, 1_500, () -> 0);
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards;
     /** It also accepts the connections. */

@@ -14,7 +14,8 @@ class ClusterClockTest {
     final LoggedLines lines = new LoggedLines(ClusterClock.class);
 
     private final SimulatedClock machine = new SimulatedClock();
-    private final ClusterClock clock = new ClusterClock(machine);
+    private int congestionMs;
+    private final ClusterClock clock = new ClusterClock(machine, () -> congestionMs);
 
     private void compare(long aheadMs) {
         clock.onCompared(machine.wallMs(), machine.monotonicNanos(), aheadMs);
@@ -42,6 +43,15 @@ class ClusterClockTest {
     void aClockThatIsBehindIsNotSetForward() {
         compare(-10 * DAY_MS);
         assertThat(clock.agreedMs()).isEqualTo(machine.wallMs());
+    }
+
+    @Test
+    void onACongestedNetworkOnlyADifferenceBeyondItsDelaysIsReported() {
+        congestionMs = 7_500;
+        for (int i = 0; i < ClusterClock.CONFIRMATIONS; i++) compare(-2_500);
+        assertThat(lines.messages()).isEmpty();
+        for (int i = 0; i < ClusterClock.CONFIRMATIONS; i++) compare(-60_000);
+        assertThat(lines.messages()).singleElement().asString().contains("60000 ms behind");
     }
 
     @Test

@@ -22,7 +22,7 @@ class RetentionByAgreedTimeTest {
     private static final long DAY_MS = 86_400_000;
 
     private final SimulatedClock machine = new SimulatedClock();
-    private final ClusterClock clock = new ClusterClock(machine);
+    private final ClusterClock clock = new ClusterClock(machine, () -> 0);
     private final PartitionLog log = SimulatedReplicas.store(1, new SimulatedDisk(1), clock,
             new SeededRandomness(1), new FailingFaultHandler(), 10, LogConfig.DEFAULT,
             List.of(Path.of("/data")))

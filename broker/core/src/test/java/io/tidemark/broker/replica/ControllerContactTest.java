@@ -10,7 +10,9 @@ class ControllerContactTest {
     private static final int SESSION_MS = 1_500;
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
-    private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS);
+    private int congestionMs;
+    private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS,
+            () -> congestionMs);
 
     @Test
     void sessionLastsBetweenSteadilySlowHeartbeats() {
@@ -35,6 +37,15 @@ class ControllerContactTest {
         scheduler.runForMs(500, 100);
         heartbeat(2_000);
         assertThat(contact.isSessionExpired()).isTrue();
+    }
+
+    @Test
+    void congestionExtendsTheSessionButNotTheTrustInTheMetadata() {
+        congestionMs = 3_000;
+        heartbeat(0);
+        scheduler.runForMs(SESSION_MS, 100);
+        assertThat(contact.mayLackElections()).isTrue();
+        requireExpiryAfter(ControllerContact.TAKE_OVER_MS + 3_000);
     }
 
     @Test

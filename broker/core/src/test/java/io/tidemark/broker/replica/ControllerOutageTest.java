@@ -22,7 +22,7 @@ class ControllerOutageTest {
     private static final Uuid TOPIC = new Uuid(1, 1);
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
-    private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS);
+    private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS, () -> 0);
     private final MetadataCache images = new MetadataCache(NodeConfigs.of("process.roles=broker", "node.id=1",
             "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
             "controller.listener.names=CONTROLLER"), contact);

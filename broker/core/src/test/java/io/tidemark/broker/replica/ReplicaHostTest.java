@@ -70,7 +70,8 @@ class ReplicaHostTest {
         host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")),
                 new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 10, 1), scheduler.clock(), faults,
-                new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000)), _ -> _ -> {},
+                new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000, () -> 0)),
+                _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));
     }
 

@@ -35,6 +35,7 @@ import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StateKind;
+import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.client.BootstrapSearch;
@@ -130,7 +131,7 @@ final class BrokerNode {
         voters = new VoterAddresses(config.voters(), config.bootstrapServers(),
                 config.listeners().controllerNames());
         ControllerContact contact = new ControllerContact(environment.clock(),
-                config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS));
+                config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS), RoundTripTimes.OF_NODES::congestionMs);
         registration = new BrokerRegistrationState(this::onEpoch, contact);
         images = new MetadataCache(config, contact);
         security = new ConnectionSecurity(tls.listeners(),

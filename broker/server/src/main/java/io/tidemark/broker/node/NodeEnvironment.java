@@ -9,6 +9,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.port.delay.RoundTripTimes;
 
 /**
  * The machine and the process that a node runs in.
@@ -31,7 +32,8 @@ public record NodeEnvironment(BallastDisk disk, DiskLatency diskLatency, Cluster
     private NodeEnvironment(Disk disk, DiskLatency latency, Clock clock, Randomness randomness,
             FaultHandler faults,
             LogLevels logLevels, String version, StopRequest stop) {
-        this(new BallastDisk(latency.metered(disk)), latency, new ClusterClock(clock), randomness, faults,
+        this(new BallastDisk(latency.metered(disk)), latency,
+                new ClusterClock(clock, RoundTripTimes.OF_NODES::congestionMs), randomness, faults,
                 logLevels, version, stop);
     }
 }

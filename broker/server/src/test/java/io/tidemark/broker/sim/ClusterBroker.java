@@ -121,7 +121,7 @@ public final class ClusterBroker {
             shards = Stream.generate(() -> process.shard(name)).limit(world.seed.shardsOf(id)).toList();
             Executor io = process.pool(name + " io", IO_THREADS, MAX_WAITING_IO, world.seed.ioDelayMs());
             store = openLogs();
-            contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs());
+            contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs(), () -> 0);
             images = new MetadataCache(world.configOf(id), contact);
             replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards,
                     new ShardPlacement(id, shards.size(), _ -> 0), store, io,

@@ -31,14 +31,19 @@ public final class DeadPeerDetection {
     private DeadPeerDetection() {}
 
     /**
-     * Sets the options. It is called once the channel has connected, and again when the round-trip time has changed.
+     * Returns how long sent data may stay unacknowledged on a path.
      *
      * @param roundTripMs the recent round-trip time to the peer, or 0
+     * @param congestionMs the time to add for full queues, or 0
      */
-    public static void enable(Channel channel, int roundTripMs) {
+    public static int timeoutMs(int roundTripMs, int congestionMs) {
+        return Math.max(USER_TIMEOUT_MS + congestionMs, ROUND_TRIPS * roundTripMs);
+    }
+
+    /** Sets the options. It is called once the channel has connected, and again when its {@link #timeoutMs} has changed. */
+    public static void enable(Channel channel, int timeoutMs) {
         if (!(channel instanceof EpollSocketChannel))
             return;
-        int timeoutMs = Math.max(USER_TIMEOUT_MS, ROUND_TRIPS * roundTripMs);
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEPALIVE_IDLE_S);
         channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL,

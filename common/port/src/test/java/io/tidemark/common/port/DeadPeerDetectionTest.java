@@ -17,7 +17,7 @@ class DeadPeerDetectionTest {
         assumeTrue(Epoll.isAvailable(), "Only Linux has epoll.");
         EpollSocketChannel channel = new EpollSocketChannel();
         try {
-            DeadPeerDetection.enable(channel, 0);
+            DeadPeerDetection.enable(channel, DeadPeerDetection.timeoutMs(0, 0));
             assertThat(channel.config().getOption(EpollChannelOption.TCP_USER_TIMEOUT))
                     .isEqualTo(DeadPeerDetection.USER_TIMEOUT_MS);
             assertThat(channel.config().getOption(ChannelOption.SO_KEEPALIVE)).isTrue();
@@ -31,7 +31,7 @@ class DeadPeerDetectionTest {
     @Test
     void otherChannelsStayAsTheyAre() throws IOException {
         NioSocketChannel channel = new NioSocketChannel();
-        DeadPeerDetection.enable(channel, 0);
+        DeadPeerDetection.enable(channel, DeadPeerDetection.timeoutMs(0, 0));
         assertThat(channel.config().isKeepAlive()).isFalse();
         channel.unsafe().closeForcibly();
     }

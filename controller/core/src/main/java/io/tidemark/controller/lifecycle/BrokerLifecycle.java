@@ -54,17 +54,17 @@ public final class BrokerLifecycle implements ControllerActivationListener {
      * @param config the configuration of the controller's node
      * @param port probes the ports of brokers that may be gone
      * @param former the last contact with the previous active controller
-     * @param starvationMs how long this node may delay heartbeats, for lack of a processor or of its network
+     * @param heartbeatDelayMs how long heartbeats may be delayed, for lack of a processor or by the network
      * @param doubtMs for how long another controller may have been active without this one knowing
      */
     public BrokerLifecycle(Shard shard, Clock clock, NodeConfig config, QuorumController controller,
-            PortProbe port, FormerController former, IntSupplier starvationMs, IntSupplier doubtMs) {
+            PortProbe port, FormerController former, IntSupplier heartbeatDelayMs, IntSupplier doubtMs) {
         this.shard = shard;
         this.controller = controller;
         int sessionMs = config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
         BrokerPatience patience = new BrokerPatience(clock, sessionMs,
                 config.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) != ConfigSource.DEFAULT_CONFIG,
-                config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS), starvationMs);
+                config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS), heartbeatDelayMs);
         tracker = new BrokerHeartbeatTracker(
                 TimeUnit.MILLISECONDS.toNanos(sessionMs),
                 TimeUnit.MILLISECONDS.toNanos(Fencing.SUSPICION_MS),

@@ -58,15 +58,15 @@ final class BrokerPatience {
     private final long sessionMs;
     private final boolean isSessionConfigured;
     private final long intervalMs;
-    private final IntSupplier starvationMs;
+    private final IntSupplier heartbeatDelayMs;
     private final Map<Integer, Past> pasts = new HashMap<>();
     /** Unlike a past, this outlasts a restart, so that it covers a process that keeps crashing. */
     private final Set<Integer> onProbation = new HashSet<>();
 
-    /** @param starvationMs of this machine; it delays the heartbeats of all brokers, which may also share it */
+    /** @param heartbeatDelayMs how long a starved machine or a congested network may delay the heartbeats of all brokers */
     BrokerPatience(Clock clock, long sessionMs, boolean isSessionConfigured, long intervalMs,
-            IntSupplier starvationMs) {
-        this.starvationMs = starvationMs;
+            IntSupplier heartbeatDelayMs) {
+        this.heartbeatDelayMs = heartbeatDelayMs;
         this.clock = clock;
         this.sessionMs = sessionMs;
         this.isSessionConfigured = isSessionConfigured;
@@ -108,8 +108,9 @@ final class BrokerPatience {
     /** Returns the time that is added to a broker's session. A single return is no flapping. */
     long extraMs(int brokerId) {
         Past past = pasts.get(brokerId);
-        // A heartbeat needs a thread of the broker and one of this controller.
-        long lateMs = Math.max(2L * starvationMs.getAsInt(), past == null ? 0 : past.lateness.allowanceMs());
+        // The delay may occur twice: a heartbeat is sent only after the response to the last one.
+        long lateMs = Math.max(2L * heartbeatDelayMs.getAsInt(),
+                past == null ? 0 : past.lateness.allowanceMs());
         long busyMs = Math.max(0, intervalMs + lateMs - sessionMs);
         long flappingMs = past == null ? 0 : Math.max(0, past.returns - 1) * sessionMs / 2;
         return Math.min(busyMs + flappingMs, Math.max(0, MAX_SESSION_MS - sessionMs));

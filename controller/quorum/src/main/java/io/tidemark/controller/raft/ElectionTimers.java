@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 
 /**
@@ -29,7 +30,7 @@ import java.util.function.LongConsumer;
  *
  * <p>A node that was suspended has not read the messages that its leader has sent in the meantime. Therefore a
  * follower's timer expires on the network's thread, behind the unread messages, and a timer that expires late gives
- * the leader one more election timeout, once. Times are extended where the machine or the leader has been slow
+ * the leader one more election timeout, once. Times are extended where the machine, the network or the leader has been slow
  * ({@link QuorumSlowness}), and no timer expires while an election waits for a disk ({@link VoteProgress}).
  * Safe on any thread.
  */
@@ -128,12 +129,12 @@ final class ElectionTimers {
      * @param timer runs the tasks, which may block
      */
     ElectionTimers(Timer network, Timer timer, Clock clock, RaftSettings.Elections elections,
-            ElectionOrder order) {
+            ElectionOrder order, IntSupplier congestionMs) {
         this.clock = clock;
         this.elections = elections;
         this.order = order;
         // A leader skips a heartbeat that is due shortly after one of JRaft's.
-        slowness = new QuorumSlowness(clock, elections, 2 * heartbeatIntervalMs());
+        slowness = new QuorumSlowness(clock, elections, 2 * heartbeatIntervalMs(), congestionMs);
         votes = new VoteProgress(clock, elections);
         LongConsumer lag = slowness::onTimerExpired;
         electionTimer = new ExtendableTimer(network, timer, clock, lag, new ElectionDelays());

@@ -3,18 +3,19 @@ package io.tidemark.controller.raft;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.common.port.delay.TimerLag;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much longer than configured a node waits for the others, from three measurements: how late its own timers are,
- * for how long leaders were silent although they were alive, and how long followers take to answer heartbeats. All are
- * about zero on a fast, calm machine. Safe on any thread, except for {@link #onLeaderMessage}.
+ * How much longer than configured a node waits for the others, from four measurements: how late its own timers are,
+ * for how long leaders were silent although they were alive, how long followers take to answer heartbeats, and how
+ * congested the network is. All are about zero on a fast, calm machine. Safe on any thread, except for {@link #onLeaderMessage}.
  */
 final class QuorumSlowness {
     /** The maximum extension for pauses of this process, in election timeouts. */
     static final int MAX_LAG_TIMEOUTS = 5;
 
-    /** The maximum of each of the other extensions, in milliseconds. */
+    /** The maximum of each extension for starvation, silences and round trips, in milliseconds. */
     static final int MAX_ALLOWANCE_MS = 3_000;
 
     /** A longer silence was an outage instead of a false alarm; in milliseconds beyond the usual one. */
@@ -32,13 +33,16 @@ final class QuorumSlowness {
     private final DelayAllowance starvation;
     private final DelayAllowance silences;
     private final DelayAllowance roundTrips;
+    private final IntSupplier congestionMs;
 
     /** The last messages of the leader and of the one that it has replaced; confined to the network's thread. */
     private @Nullable LeaderMessage current;
     private @Nullable LeaderMessage replaced;
 
     /** @param usualSilenceMs the longest time between two heartbeats of a leader that is on time */
-    QuorumSlowness(Clock clock, RaftSettings.Elections elections, int usualSilenceMs) {
+    QuorumSlowness(Clock clock, RaftSettings.Elections elections, int usualSilenceMs,
+            IntSupplier congestionMs) {
+        this.congestionMs = congestionMs;
         this.clock = clock;
         this.usualSilenceMs = usualSilenceMs;
         maxLagMs = MAX_LAG_TIMEOUTS * elections.timeoutMs();
@@ -92,14 +96,14 @@ final class QuorumSlowness {
         return (int) Math.min(2 * lag.lagMs(), maxLagMs);
     }
 
-    /** The extension for a machine on which threads have to wait for a processor. */
-    int starvationMs() {
-        return starvation.allowanceMs();
+    /** How long any message may be delayed, because threads wait for a processor or packets for the network. */
+    int messageDelayMs() {
+        return Math.max(starvation.allowanceMs(), congestionMs.getAsInt());
     }
 
     /** The extension that the measurements so far give to a thread or a leader that seems to hang. */
     int measuredExtensionMs() {
-        return Math.max(lagExtensionMs(), Math.max(starvation.allowanceMs(), silences.allowanceMs()));
+        return Math.max(lagExtensionMs(), Math.max(messageDelayMs(), silences.allowanceMs()));
     }
 
     /**

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFac
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.controller.active.MetadataQuorum;
 import io.tidemark.controller.active.QuorumListener;
 import io.tidemark.controller.inspect.MetadataDirectory;
@@ -82,7 +83,8 @@ public final class RaftNode implements AutoCloseable {
                 environment.snapshots(), node, settings.bytesBetweenSnapshots());
         order = new ElectionOrder(settings.self().nodeId());
         timers = new ElectionTimers(SharedRaftTimers.timerOn(environment.transport().eventLoop()),
-                SharedRaftTimers.timer(), environment.log().clock(), settings.elections(), order);
+                SharedRaftTimers.timer(), environment.log().clock(), settings.elections(), order,
+                RoundTripTimes.OF_NODES::congestionMs);
         storage = new RaftStorage(settings.directory(), environment.log(), settings.log(),
                 timers.votes()::beginLocalStep);
         members = new RaftMembers(node, environment.shard(), environment.transport().workers(),
@@ -208,11 +210,11 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Returns how long this node itself may delay the brokers' heartbeats: its threads wait for a processor, or it has
-     * missed the responses of a majority to two of JRaft's heartbeats. Usually 0. Safe on any thread.
+     * Returns how long the heartbeats of running brokers may be delayed: this node's threads wait for a processor, the
+     * network is congested, or a majority has not responded to two of JRaft's heartbeats. Usually 0. Safe on any thread.
      */
     public int heartbeatDelayMs(Collection<Integer> voters) {
-        return Math.max(timers.slowness().starvationMs(),
+        return Math.max(timers.slowness().messageDelayMs(),
                 members.majority().heartbeatDelayMs(settings.self().nodeId(), voters,
                         (long) ElectionTimers.JRAFT_TIMEOUTS * settings.elections().timeoutMs()));
     }

@@ -15,6 +15,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.controller.call.CallStatus;
@@ -287,6 +288,8 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         RpcFrame frame = new RpcFrame(true, correlationId, response);
         ByteBuf bytes = frame.encode(channel.alloc(), transport.types());
         if (response.getStatus() == CallStatus.ANSWERED) {
+            if (!helloAccepted)
+                RoundTripTimes.OF_NODES.measureAccepted(channel);
             helloAccepted = true;
             frames.onHelloAccepted();
             if (!hello.getDirectoryId().equals(DirectoryId.getDefaultInstance()))

@@ -94,7 +94,7 @@ class ElectionTimersTest {
         ElectionOrder order = new ElectionOrder(nodeId);
         order.onImage(ModelVoter.imageOf(IntStream.of(1, 2, 3)));
         order.onFollowing(LEADER, 1);
-        return new ElectionTimers(recorder, recorder, clock, elections, order);
+        return new ElectionTimers(recorder, recorder, clock, elections, order, () -> 0);
     }
 
     /** Schedules a task with JRaft's delay, and returns the actual delay. */

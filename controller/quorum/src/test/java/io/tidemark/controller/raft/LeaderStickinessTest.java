@@ -25,7 +25,7 @@ class LeaderStickinessTest {
     private final Timer timer = new SimulatedTimer(scheduler.shard("timers"));
     private final ElectionOrder order = new ElectionOrder(1);
     private final ElectionTimers timers = new ElectionTimers(timer, timer, clock, ModelVoter.ELECTIONS,
-            order);
+            order, () -> 0);
     private final AtomicBoolean leads = new AtomicBoolean();
     private final LeaderStickiness stickiness = new LeaderStickiness(leads::get, timers, order, _ -> {});
 

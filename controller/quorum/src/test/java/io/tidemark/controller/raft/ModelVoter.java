@@ -83,7 +83,7 @@ final class ModelVoter {
         order = new ElectionOrder(id);
         order.onImage(image);
         timers = new ElectionTimers(new SimulatedTimer(network), new SimulatedTimer(jraft), scheduler.clock(),
-                ELECTIONS, order);
+                ELECTIONS, order, () -> 0);
         stickiness = new LeaderStickiness(this::leads, timers, order, _ -> {});
         heartbeatSettings = timers.heartbeatSettings(this::leads);
         electionTimer = timer(JRAFT_MS, timers.electionTimer(), this::onElectionTimeout);

@@ -11,7 +11,9 @@ class QuorumSlownessTest {
     private static final int USUAL_MS = 250;
 
     private final SimulatedClock clock = new SimulatedClock();
-    private final QuorumSlowness slowness = new QuorumSlowness(clock, ModelVoter.ELECTIONS, USUAL_MS);
+    private int congestionMs;
+    private final QuorumSlowness slowness = new QuorumSlowness(clock, ModelVoter.ELECTIONS, USUAL_MS,
+            () -> congestionMs);
 
     @BeforeEach
     void runForAWhile() {
@@ -61,6 +63,14 @@ class QuorumSlownessTest {
         assertThat(slowness.leaderExtensionMs()).isEqualTo(2_000);
         expire(TimerLag.SAMPLES, 60_000);
         assertThat(slowness.leaderExtensionMs()).isEqualTo(QuorumSlowness.MAX_ALLOWANCE_MS);
+    }
+
+    @Test
+    void congestionGivesMoreTimeToTheLeaderItsFollowersAndTheBrokers() {
+        congestionMs = 5_000;
+        assertThat(slowness.leaderExtensionMs()).isEqualTo(5_000);
+        assertThat(slowness.leaseExtensionMs()).isEqualTo(5_000);
+        assertThat(slowness.messageDelayMs()).isEqualTo(5_000);
     }
 
     @Test

@@ -23,7 +23,7 @@ class RaftCallTimesTest {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final Timer timer = new SimulatedTimer(scheduler.shard("timers"));
     private final ElectionTimers timers = new ElectionTimers(timer, timer, scheduler.clock(),
-            ModelVoter.ELECTIONS, new ElectionOrder(1));
+            ModelVoter.ELECTIONS, new ElectionOrder(1), () -> 0);
     private final RaftCallTimes calls = new RaftCallTimes(scheduler.clock(), timers);
 
     private MonitoredCall ask(String voter, boolean isPreVote) {

@@ -23,7 +23,8 @@ public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, Clu
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
-                new SlowBrokers(limits), new SilenceAllowance(clock, limits), new TransferTimes(limits),
+                new SlowBrokers(limits), new SilenceAllowance(clock, limits, cluster::congestionMs),
+                new TransferTimes(limits),
                 new FollowerDistances(),
                 new SharedWindow(shard, clock, limits, new WriterRecovery()));
     }

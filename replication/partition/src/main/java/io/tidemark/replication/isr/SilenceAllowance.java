@@ -5,11 +5,12 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.common.port.delay.TimerLag;
 import io.tidemark.replication.replica.ReplicationLimits;
+import java.util.function.IntSupplier;
 
 /**
  * How long a member may fetch nothing of a partition before it counts as silent. That is
  * {@link ReplicationLimits#quickLagMs}, and up to {@link ReplicationLimits#stallMs} if there is a sign that it is merely
- * busy. On a starved machine these times stretch, up to the lag time. A shard assumes such a machine when its first
+ * busy. On a congested network or a starved machine these times grow, up to the lag time. A shard assumes such a machine when its first
  * writers wait: no timer has measured it yet, and the followers of a new cluster are still loading their classes. Owned
  * by the shard; one entry for each broker.
  */
@@ -31,11 +32,13 @@ final class SilenceAllowance {
     private final IntLongHashMap activeUntilMs = new IntLongHashMap();
     private final TimerLag timers = new TimerLag();
     private final DelayAllowance starvation;
+    private final IntSupplier congestionMs;
     private long nextSampleMs = NO_SAMPLE;
     private long slowestFetchMs;
     private long slowestExpiryMs = Long.MIN_VALUE;
 
-    SilenceAllowance(Clock clock, ReplicationLimits limits) {
+    SilenceAllowance(Clock clock, ReplicationLimits limits, IntSupplier congestionMs) {
+        this.congestionMs = congestionMs;
         this.limits = limits;
         starvation = new DelayAllowance(clock, MAX_STARVATION_MS, TimerLag.STARVATION_HALF_LIFE_MS);
     }
@@ -74,7 +77,8 @@ final class SilenceAllowance {
     }
 
     long allowedMs(ReplicaProgress member, boolean mayWaitForDisk, long nowMs) {
-        return stretchedMs(usualMs(member, mayWaitForDisk, nowMs));
+        return Math.min(stretchedMs(usualMs(member, mayWaitForDisk, nowMs)) + congestionMs.getAsInt(),
+                limits.replicaLagTimeMaxMs());
     }
 
     /** Returns what becomes of a time for a member on this machine, as starved as it is now. */

@@ -53,6 +53,11 @@ public interface ClusterMetadata {
         return false;
     }
 
+    /** Returns how much longer than usual a running node may be silent, because the network is congested. */
+    default int congestionMs() {
+        return 0;
+    }
+
     /**
      * Returns whether this process has resumed from a pause within the last {@code withinMs}.
      *

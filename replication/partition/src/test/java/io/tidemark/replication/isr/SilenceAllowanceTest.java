@@ -12,7 +12,8 @@ class SilenceAllowanceTest {
     private static final ReplicationLimits LIMITS = ReplicationLimits.DEFAULT;
 
     private final SimulatedClock clock = new SimulatedClock();
-    private final SilenceAllowance allowance = new SilenceAllowance(clock, LIMITS);
+    private int congestionMs;
+    private final SilenceAllowance allowance = new SilenceAllowance(clock, LIMITS, () -> congestionMs);
 
     private void fireTimers(int count, long lateMs) {
         for (int i = 0; i < count; i++) {
@@ -32,7 +33,7 @@ class SilenceAllowanceTest {
 
     @Test
     void followersGetMoreTimeWhenTheFirstWritersWaitHoweverLongTheShardWasIdle() {
-        SilenceAllowance first = new SilenceAllowance(clock, LIMITS);
+        SilenceAllowance first = new SilenceAllowance(clock, LIMITS, () -> 0);
         ReplicaProgress follower = new ReplicaProgress(2, 0);
         clock.advanceMs(3_600_000);
 
@@ -51,6 +52,14 @@ class SilenceAllowanceTest {
         assertThat(allowedMs()).isEqualTo(LIMITS.replicaLagTimeMaxMs());
         fireTimers(100, 0);
         assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs());
+    }
+
+    @Test
+    void congestionGivesAFollowerMoreTimeUpToTheLagTime() {
+        congestionMs = 4_000;
+        assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs() + 4_000);
+        fireTimers(TimerLag.FREQUENT, 100);
+        assertThat(allowedMs()).isEqualTo(LIMITS.replicaLagTimeMaxMs());
     }
 
     @Test

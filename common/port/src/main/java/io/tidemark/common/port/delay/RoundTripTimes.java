@@ -23,7 +23,8 @@ import java.util.function.ToLongFunction;
 /**
  * Measures the round-trip times to other nodes, and fits the timeouts of TCP connections to them. Those timeouts are
  * short, so that a node is back soon after its network is, but a full queue on a narrow link can exceed them. Only
- * responses extend them: a peer that is dead or cut off is retried as often as on a fast path. Safe on any thread.
+ * responses extend them: a peer that is dead or cut off is retried as often as on a fast path. The same measurements
+ * show {@link Congestion} to the failure detectors. Safe on any thread.
  */
 public final class RoundTripTimes {
     /** Shared by all connections between nodes, so that a new one starts with what the others have measured. */
@@ -45,15 +46,27 @@ public final class RoundTripTimes {
      * Keeps the latest sample instead of the longest: the first packet after an outage may have waited for ARP, which
      * must not delay the detection of the next outage.
      */
-    record PeerPath(AtomicInteger roundTripMs, AtomicBoolean isProbing) {}
+    record PeerPath(AtomicInteger roundTripMs, AtomicInteger shortestMs, AtomicBoolean isProbing) {
+        PeerPath() {
+            this(new AtomicInteger(), new AtomicInteger(Integer.MAX_VALUE), new AtomicBoolean());
+        }
+
+        /** Records a sample, and returns by how much it exceeds the shortest one. */
+        int record(int sampleMs) {
+            roundTripMs.set(sampleMs);
+            return sampleMs - shortestMs.accumulateAndGet(sampleMs, Math::min);
+        }
+    }
 
     private final Clock clock;
     private final ToLongFunction<Channel> estimateMs;
     private final Map<InetAddress, PeerPath> paths = new ConcurrentHashMap<>();
+    private final Congestion congestion;
 
     RoundTripTimes(Clock clock, ToLongFunction<Channel> estimateMs) {
         this.clock = clock;
         this.estimateMs = estimateMs;
+        congestion = new Congestion(clock);
     }
 
     /**
@@ -67,13 +80,27 @@ public final class RoundTripTimes {
         PeerPath path = path(address.getAddress());
         return bootstrap
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                        Math.max(timeoutMs, HEADROOM * path.roundTripMs().get()))
+                        Math.max(timeoutMs + congestionMs(), HEADROOM * path.roundTripMs().get()))
                 .connect(address).addListener((ChannelFuture attempt) -> {
                     if (attempt.isSuccess())
-                        attempt.channel().pipeline().addFirst(new Sampling(path));
+                        attempt.channel().pipeline().addFirst(new Sampling(path, true));
                     else if (attempt.cause() instanceof ConnectTimeoutException)
                         probe(bootstrap, address, path);
                 });
+    }
+
+    /** Measures a connection that another node has opened, since a controller opens none to the brokers. */
+    public void measureAccepted(Channel channel) {
+        if (channel.remoteAddress() instanceof InetSocketAddress peer)
+            channel.pipeline().addFirst(new Sampling(path(peer.getAddress()), false));
+    }
+
+    /**
+     * Returns how much longer than usual any node may be silent; 0 unless a path has recently been congested. One value
+     * serves all peers, since the queue may be at this node's own link.
+     */
+    public int congestionMs() {
+        return congestion.allowanceMs();
     }
 
     /** Returns the latest round-trip time to an address, or 0. */
@@ -85,7 +112,7 @@ public final class RoundTripTimes {
     PeerPath path(InetAddress address) {
         if (paths.size() >= MAX_ADDRESSES && !paths.containsKey(address))
             paths.keySet().stream().findAny().ifPresent(paths::remove);
-        return paths.computeIfAbsent(address, _ -> new PeerPath(new AtomicInteger(), new AtomicBoolean()));
+        return paths.computeIfAbsent(address, _ -> new PeerPath());
     }
 
     /** Measures a path with a connection that has the longest timeout, and for which no caller waits. */
@@ -116,11 +143,14 @@ public final class RoundTripTimes {
     /** Samples a connection when it has received data, so that an idle one needs no timer. On its event loop. */
     private final class Sampling extends ChannelInboundHandlerAdapter {
         private final PeerPath path;
+        private final boolean detectsDeadPeer;
         private long nextSampleMs;
-        private int appliedMs = -1;
+        private int lastRoundTripMs = Integer.MAX_VALUE;
+        private int appliedTimeoutMs;
 
-        Sampling(PeerPath path) {
+        Sampling(PeerPath path, boolean detectsDeadPeer) {
             this.path = path;
+            this.detectsDeadPeer = detectsDeadPeer;
         }
 
         @Override
@@ -140,10 +170,15 @@ public final class RoundTripTimes {
                 return;
             nextSampleMs = clock.monotonicMs() + SAMPLE_INTERVAL_MS;
             int roundTripMs = measureMs(channel);
-            path.roundTripMs().set(roundTripMs);
-            if (roundTripMs != appliedMs) {
-                appliedMs = roundTripMs;
-                DeadPeerDetection.enable(channel, roundTripMs);
+            int queuedMs = path.record(roundTripMs);
+            // The estimate is an average, which stays high for a while after a handshake has waited for ARP.
+            if (roundTripMs > lastRoundTripMs)
+                congestion.observe(queuedMs);
+            lastRoundTripMs = roundTripMs;
+            int timeoutMs = DeadPeerDetection.timeoutMs(roundTripMs, congestionMs());
+            if (detectsDeadPeer && timeoutMs != appliedTimeoutMs) {
+                appliedTimeoutMs = timeoutMs;
+                DeadPeerDetection.enable(channel, timeoutMs);
             }
         }
     }

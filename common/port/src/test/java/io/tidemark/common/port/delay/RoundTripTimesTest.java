@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 /** Connects over the loopback interface, where the test decides how long a round trip seems to take. */
 class RoundTripTimesTest {
     private static final int TIMEOUT_MS = 1_000;
+    private static final long CALM_AGAIN_MS = 20L * Congestion.HALF_LIFE_MS;
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     private final ServerSocket peer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -103,8 +104,56 @@ class RoundTripTimesTest {
         assertDetection(channel, 12_000, 8);
         receive(channel, 2 * RoundTripTimes.SAMPLE_INTERVAL_MS, 60_000);
         assertDetection(channel, 30_000, 20);
-        receive(channel, 3 * RoundTripTimes.SAMPLE_INTERVAL_MS, 1);
+        receive(channel, CALM_AGAIN_MS, 1);
         assertDetection(channel, 1_500, 1);
+    }
+
+    @Test
+    void growingRoundTripsShowCongestionUpToABoundUntilTheyHaveBeenShortForAWhile() throws Exception {
+        roundTripMs = 100;
+        Channel channel = connect().channel();
+        receive(channel, 500, 100 + Congestion.DELAYED_ACK_MS);
+        assertThat(times.congestionMs()).as("distance and delayed acknowledgements").isZero();
+
+        receive(channel, 1_000, 200 + Congestion.DELAYED_ACK_MS);
+        assertThat(times.congestionMs()).isEqualTo(100 * Congestion.WAITS_PER_SILENCE);
+        receive(channel, 1_500, 2_000);
+        assertThat(times.congestionMs()).isEqualTo(Congestion.MAX_ALLOWANCE_MS);
+
+        receive(channel, 1_500 + Congestion.HALF_LIFE_MS, 100);
+        assertThat(times.congestionMs()).isEqualTo(Congestion.MAX_ALLOWANCE_MS / 2);
+        receive(channel, CALM_AGAIN_MS, 100);
+        assertThat(times.congestionMs()).isZero();
+    }
+
+    @Test
+    void aSlowHandshakeAfterAnOutageIsNoCongestion() throws Exception {
+        assertThat(connect().isSuccess()).isTrue();
+        roundTripMs = 900;
+        Channel afterOutage = connect().channel();
+        receive(afterOutage, 500, 790);
+        assertThat(times.congestionMs()).isZero();
+    }
+
+    @Test
+    void congestionOnOneConnectionExtendsTheTimeoutsOfTheOthers() throws Exception {
+        Channel busy = connect().channel();
+        Channel quiet = connect().channel();
+        receive(busy, 500, 2_000);
+        receive(quiet, 500, 0);
+        assertDetection(quiet, 9_000, 6);
+        assertThat(connect().isSuccess()).isTrue();
+        assertThat(timeouts).last().isEqualTo(TIMEOUT_MS + Congestion.MAX_ALLOWANCE_MS);
+    }
+
+    @Test
+    void anAcceptedConnectionIsMeasuredButKeepsItsTimeouts() throws Exception {
+        Channel channel = new Bootstrap().group(loop).channel(EpollSocketChannel.class)
+                .handler(new ChannelInboundHandlerAdapter()).connect(address).sync().channel();
+        loop.submit(() -> times.measureAccepted(channel)).get();
+        receive(channel, 500, 2_000);
+        assertThat(times.congestionMs()).isEqualTo(Congestion.MAX_ALLOWANCE_MS);
+        assertThat(channel.config().getOption(EpollChannelOption.TCP_USER_TIMEOUT)).isZero();
     }
 
     @Test

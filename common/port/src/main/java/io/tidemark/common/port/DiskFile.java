@@ -80,6 +80,11 @@ public interface DiskFile extends AutoCloseable {
         return length;
     }
 
+    /** Returns whether writes have returned without being complete, so that {@link #size} and reads would wait for them. */
+    default boolean hasIncompleteWrites() {
+        return false;
+    }
+
     /** Removes the clean pages that lie wholly in a range from the page cache, where the system can. May block. */
     default void evict(long position, long length) throws IOException {}
 

@@ -68,6 +68,11 @@ public abstract class ForwardingDiskFile implements DiskFile {
     }
 
     @Override
+    public boolean hasIncompleteWrites() {
+        return file.hasIncompleteWrites();
+    }
+
+    @Override
     public void evict(long position, long length) throws IOException {
         file.evict(position, length);
     }

@@ -59,12 +59,19 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
     public void append(AbortedTransaction aborted) throws IOException, CorruptStateFileException {
         ByteBuffer entry = put(ByteBuffer.allocate(ENTRY_BYTES), aborted).flip();
         try (DiskFile file = disk.open(path(), Disk.Mode.APPEND)) {
-            long count = count(file);
-            if (count > 0 && lastOffsetAt(file, count - 1) >= aborted.lastOffset())
-                throw new IllegalArgumentException(aborted + " after a marker at "
-                        + lastOffsetAt(file, count - 1) + " in " + path());
+            // The check would wait for a hung disk. Readers find a torn entry as well.
+            if (!file.hasIncompleteWrites())
+                requireAfterLast(file, aborted);
             file.append(entry);
         }
+    }
+
+    private void requireAfterLast(DiskFile file, AbortedTransaction aborted)
+            throws IOException, CorruptStateFileException {
+        long count = count(file);
+        if (count > 0 && lastOffsetAt(file, count - 1) >= aborted.lastOffset())
+            throw new IllegalArgumentException(aborted + " after a marker at "
+                    + lastOffsetAt(file, count - 1) + " in " + path());
     }
 
     /** Replaces all entries, so that a crash leaves the old or the new ones. */

@@ -71,6 +71,8 @@ final class LeaderAppends {
             refuse(request, error);
             return;
         }
+        if (request.listener().isDuplicatedByRetry() && isr.registration().replicas().size() > 1)
+            local.writes().keepShardsResponsive(context.nowMs());
         isr.beforeAppend();
         int bytes = request.records().remaining();
         switch (local.log().append(request.records(), isr.registration().leaderEpoch(), request.origin())) {

@@ -23,6 +23,12 @@ class SlowDiskTest implements DirectoryWrites {
     private double bytesPerMs = Double.POSITIVE_INFINITY;
     private boolean isBlocked;
     private boolean isUnderHeavyLoad;
+    private boolean areShardsResponsive;
+
+    @Override
+    public void keepShardsResponsive(long nowMs) {
+        areShardsResponsive = true;
+    }
 
     @Override
     public boolean isUnderHeavyLoad() {
@@ -53,6 +59,17 @@ class SlowDiskTest implements DirectoryWrites {
     private void unblock() {
         isBlocked = false;
         listeners.forEach(it::run);
+    }
+
+    @Test
+    void onlyABatchThatARetryWouldDuplicateKeepsTheShardsFromBlocking() {
+        it.produce(ProduceRequest.ALL);
+        assertThat(areShardsResponsive).isFalse();
+
+        TestWrite write = new TestWrite(it.partition, ProduceRequest.ALL, 100);
+        write.results.isDuplicatedByRetry = true;
+        write.admit(it);
+        assertThat(areShardsResponsive).isTrue();
     }
 
     @Test

@@ -39,6 +39,14 @@ public interface DirectoryWrites {
         task.run();
     }
 
+    /**
+     * Has other threads carry out the writes for a while, so that the shards still respond if the disk hangs. Called for a
+     * batch that its client would store again if it got no response.
+     *
+     * @param nowMs in milliseconds of the monotonic clock
+     */
+    default void keepShardsResponsive(long nowMs) {}
+
     /** Returns whether other threads carry out the shards' writes, so that it pays to {@link #submit} several at once. */
     default boolean isQueued() {
         return false;

@@ -22,7 +22,17 @@ final class PacedDirectory implements DirectoryWrites {
     /** A log whose flush is refused tries again a moment later. */
     private static final int MAX_WAITING_FLUSHES = 16_384;
 
+    /** The default request timeout of clients, after which they no longer wait for a response. */
+    static final int RESPONSIVE_MS = 30_000;
+
+    /** All shards read the end of that time for each write, so it changes no more often than this. */
+    private static final int RESPONSIVE_STEP_MS = 1_000;
+
+    private static final long NEVER = Long.MIN_VALUE;
+    private static final long ALWAYS = Long.MAX_VALUE;
+
     private final Disk disk;
+    private final Clock clock;
     private final WriteBack writeBack;
     private final List<WriteQueue> queues;
     @SuppressWarnings("ThreadLocalUsage") // A directory lasts as long as its process.
@@ -30,25 +40,27 @@ final class PacedDirectory implements DirectoryWrites {
     private final @Nullable Executor ownFlushThreads;
     private final PendingWork awaitedFlushes;
     private volatile Consumer<IOException> failureListener = _ -> {};
+    private volatile long queuedUntilMs;
 
     /**
      * @param name begins the names of its threads
-     * @param shards those whose writes are queued; none if this is the only directory
+     * @param hasSiblings whether the shards serve other directories too, and so must never block on this one
      */
     PacedDirectory(String name, Disk disk, DirtyBytes dirtyBytes, List<? extends Shard> shards,
-            WriteLimits limits, Clock clock,
-            FaultHandler faults) {
+            boolean hasSiblings, WriteLimits limits, Clock clock, FaultHandler faults) {
         this.disk = disk;
+        this.clock = clock;
+        queuedUntilMs = hasSiblings ? ALWAYS : NEVER;
         writeBack = new WriteBack(disk, clock,
                 new BoundedPool(name + "-write-back", WriteBack.THREADS, WriteBack.THREADS, faults),
                 dirtyBytes, this::failed);
         queues = shards.stream()
                 .map(shard -> new WriteQueue(shard, clock,
                         new BoundedPool(name + "-write-" + shard, 1, WriteQueue.MAX_WRITES, faults), limits,
-                        this::failed))
+                        this::needsQueues, this::failed))
                 .toList();
-        ownFlushThreads = shards.isEmpty() ? null
-                : new BoundedPool(name + "-flush", limits.flushThreads(), MAX_WAITING_FLUSHES, faults);
+        ownFlushThreads = hasSiblings
+                ? new BoundedPool(name + "-flush", limits.flushThreads(), MAX_WAITING_FLUSHES, faults) : null;
         awaitedFlushes = new PendingWork(clock);
     }
 
@@ -58,7 +70,23 @@ final class PacedDirectory implements DirectoryWrites {
 
     /** Returns the queue of the calling thread, if it has one. */
     private @Nullable WriteQueue queue() {
-        return isQueued() ? ownQueue.get().orElse(null) : null;
+        return ownQueue.get().orElse(null);
+    }
+
+    /** As {@link #queue}, but null as long as no write has ever been queued, which costs less to find out. */
+    private @Nullable WriteQueue usedQueue() {
+        return queuedUntilMs == NEVER ? null : queue();
+    }
+
+    private boolean needsQueues() {
+        long untilMs = queuedUntilMs;
+        return untilMs != NEVER && (untilMs == ALWAYS || clock.monotonicMs() < untilMs);
+    }
+
+    @Override
+    public void keepShardsResponsive(long nowMs) {
+        if (nowMs + RESPONSIVE_MS > queuedUntilMs)
+            queuedUntilMs = nowMs + RESPONSIVE_MS + RESPONSIVE_STEP_MS;
     }
 
     DiskFile openForAppend(Path file) throws IOException {
@@ -104,7 +132,7 @@ final class PacedDirectory implements DirectoryWrites {
 
     @Override
     public boolean isBlocked() {
-        WriteQueue own = queue();
+        WriteQueue own = usedQueue();
         return own != null && own.isBlocked();
     }
 
@@ -115,7 +143,8 @@ final class PacedDirectory implements DirectoryWrites {
 
     @Override
     public boolean isQueued() {
-        return !queues.isEmpty();
+        WriteQueue own = usedQueue();
+        return own != null && !own.isBypassed();
     }
 
     @Override

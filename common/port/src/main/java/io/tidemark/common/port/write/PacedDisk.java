@@ -27,11 +27,10 @@ public final class PacedDisk extends ForwardingDisk {
     /** In reverse order, so that a directory within another one comes first. */
     private final Map<Path, PacedDirectory> directories = new TreeMap<>(Comparator.reverseOrder());
 
-    /** Queues the shards' writes only if there are several directories: without its only one, a shard has nothing to serve. */
+    /** The writes to a single directory are queued only {@linkplain DirectoryWrites#keepShardsResponsive on request}. */
     public PacedDisk(Disk disk, List<Path> paths, List<? extends Shard> shards, WriteLimits limits,
             Clock clock, FaultHandler faults) {
         super(disk);
-        List<? extends Shard> queued = paths.size() > 1 ? shards : List.of();
         AtomicLong allDirtyBytes = new AtomicLong();
         for (Path each : paths) {
             String name = "dir-" + directories.size();
@@ -39,7 +38,8 @@ public final class PacedDisk extends ForwardingDisk {
                     () -> limits.mayBorrow() ? disk.dirtyLimits(each) : DirtyLimits.UNKNOWN,
                     new BoundedPool(name + "-dirty-limits", 1, 1, faults), clock);
             directories.put(each.toAbsolutePath().normalize(),
-                    new PacedDirectory(name, disk, dirtyBytes, queued, limits, clock, faults));
+                    new PacedDirectory(name, disk, dirtyBytes, shards, paths.size() > 1, limits, clock,
+                            faults));
         }
     }
 
@@ -59,7 +59,7 @@ public final class PacedDisk extends ForwardingDisk {
 
     /** Returns the disk once the queued writes to a path are complete. */
     private Disk settled(Path path) throws IOException {
-        PacedDirectory directory = directories.size() > 1 ? directoryOf(path) : null;
+        PacedDirectory directory = directoryOf(path);
         if (directory != null)
             directory.awaitWrites(path);
         return disk;

@@ -62,6 +62,11 @@ final class QueuedFile implements DiskFile {
         long left = 0;
         for (int i = from; i < from + count; i++)
             left += buffers[i].remaining();
+        if (isWrittenDirectly()) {
+            settled().append(buffers, from, count);
+            writtenSize.addAndGet(left);
+            return;
+        }
         for (int next = from; left > 0; left -= PIECE_BYTES) {
             int size = (int) Math.min(left, PIECE_BYTES);
             ByteBuf piece = queue.isBlocked() ? Unpooled.buffer(size, size)
@@ -98,8 +103,12 @@ final class QueuedFile implements DiskFile {
     }
 
     /** Other threads than the shard, such as the one that closes the logs, may block and write for themselves. */
+    private boolean isWrittenDirectly() {
+        return !queue.isOnShard() || queue.isBypassed();
+    }
+
     private void enqueue(ByteBuf copy, WriteQueue.FileWrite write) throws IOException {
-        if (!queue.isOnShard()) {
+        if (isWrittenDirectly()) {
             try {
                 awaitWrites();
                 write.run();
@@ -119,8 +128,13 @@ final class QueuedFile implements DiskFile {
         });
     }
 
+    @Override
+    public boolean hasIncompleteWrites() {
+        return pending.get() > 0;
+    }
+
     private void awaitWrites() throws IOException {
-        if (pending.get() > 0)
+        if (hasIncompleteWrites())
             queue.join();
     }
 

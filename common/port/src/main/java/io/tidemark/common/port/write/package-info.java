@@ -3,8 +3,8 @@
  *
  * <p><b>Structure.</b> The logs of a broker use a {@link io.tidemark.common.port.write.PacedDisk}, and their replicas obey
  * its {@link io.tidemark.common.port.write.DirectoryWrites}. For each log directory, {@code WriteBack} limits the dirty
- * pages, so that the kernel does not have to. On a broker with several directories, a shard's writes also pass through a
- * {@code WriteQueue}, so that the shard can leave them behind when the directory hangs.
+ * pages, so that the kernel does not have to. A shard's writes can also pass through a {@code WriteQueue}, so that the shard
+ * can leave them behind when the directory hangs. They always do on a broker with several directories.
  *
  * <p><b>Threads.</b> Each directory has threads for its write-back, and each queue has one. They end while they are idle.
  */

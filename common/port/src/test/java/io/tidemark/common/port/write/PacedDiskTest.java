@@ -3,6 +3,7 @@ package io.tidemark.common.port.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.DirtyLimits;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
@@ -82,6 +83,12 @@ class PacedDiskTest {
         }
 
         @Override
+        public void append(ByteBuffer[] buffers, int from, int count) throws IOException {
+            for (int i = from; i < from + count; i++)
+                append(buffers[i]);
+        }
+
+        @Override
         public void writeBack(long position, long length) throws IOException {
             hang();
             writtenBack.addAndGet(length);
@@ -133,10 +140,10 @@ class PacedDiskTest {
         return path;
     }
 
-    private void thawAndAwait() throws Exception {
+    private void thawAndAwait(DirectoryWrites directory) throws Exception {
         CompletableFuture<Void> unblocked = new CompletableFuture<>();
         onShard(() -> {
-            writes.whenUnblocked(() -> unblocked.complete(null));
+            directory.whenUnblocked(() -> unblocked.complete(null));
             return thawed.complete(null);
         }).get();
         unblocked.get();
@@ -155,9 +162,64 @@ class PacedDiskTest {
         assertThat(onShard(() -> writes.isBlocked() && disk.exists(segment)).get()).isTrue();
         assertThat(onShard(() -> disk.size(append(healthy.resolve("0.log"), bytes))).get()).isEqualTo(MIB);
 
-        thawAndAwait();
+        thawAndAwait(writes);
         assertThat(segment).hasBinaryContent(bytes);
         assertThat(onShard(writes::isBlocked).get()).isFalse();
+    }
+
+    @Test
+    void shardOfASingleDirectoryBlocksUnlessItIsToStayResponsive() throws Exception {
+        disk = new PacedDisk(new FreezingDisk(), List.of(frozen), shards.all(), LIMITS, SystemClock.INSTANCE,
+                FAULTS);
+        DirectoryWrites only = disk.writesTo(frozen);
+        only.keepShardsResponsive(SystemClock.INSTANCE.monotonicMs() - 2 * PacedDirectory.RESPONSIVE_MS);
+        assertThat(onShard(only::isQueued).get()).isFalse();
+        Future<Path> appending = onShard(() -> append(segment, new byte[1]));
+        assertWaits(appending);
+        thawed.complete(null);
+        assertThat(appending.get()).hasSize(1);
+    }
+
+    @Test
+    void writesToASingleDirectoryKeepTheirOrderWhenTheirQueueIsNoLongerNeeded() throws Exception {
+        AtomicLong nowMs = new AtomicLong();
+        disk = new PacedDisk(new FreezingDisk(), List.of(frozen), shards.all(), LIMITS, clockAt(nowMs),
+                FAULTS);
+        DirectoryWrites only = disk.writesTo(frozen);
+        try (DiskFile file = onShard(() -> disk.open(segment, Disk.Mode.APPEND)).get()) {
+            only.keepShardsResponsive(nowMs.get());
+            appendOnShard(file, (byte) 1);
+            nowMs.addAndGet(2 * PacedDirectory.RESPONSIVE_MS);
+            appendOnShard(file, (byte) 2);
+            assertThat(onShard(() -> only.isBlocked() && file.hasIncompleteWrites()).get()).isTrue();
+
+            thawAndAwait(only);
+            assertThat(onShard(only::isQueued).get()).isFalse();
+            appendOnShard(file, (byte) 3);
+            assertThat(file.hasIncompleteWrites()).isFalse();
+            assertThat(segment).hasBinaryContent(new byte[] {1, 2, 3});
+        }
+    }
+
+    private void appendOnShard(DiskFile file, byte value) throws Exception {
+        onShard(() -> {
+            file.append(ByteBuffer.wrap(new byte[] {value}));
+            return file;
+        }).get();
+    }
+
+    private static Clock clockAt(AtomicLong nowMs) {
+        return new Clock() {
+            @Override
+            public long wallMs() {
+                return nowMs.get();
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return TimeUnit.MILLISECONDS.toNanos(nowMs.get());
+            }
+        };
     }
 
     @Test
@@ -184,7 +246,7 @@ class PacedDiskTest {
     void lateErrorFailsTheDirectoryBeforeTheShardContinuesAndLeavesNoGap() throws Exception {
         failsOnce = true;
         onShard(() -> append(append(segment, new byte[1]), new byte[1])).get();
-        thawAndAwait();
+        thawAndAwait(writes);
         assertThat(reported).isCompleted();
         assertThat(segment).isEmptyFile();
     }

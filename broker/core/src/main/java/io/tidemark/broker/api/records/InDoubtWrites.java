@@ -40,8 +40,10 @@ import org.jspecify.annotations.Nullable;
  * succeeds once the high watermark has passed it; any other fails. Owned by the shard.
  */
 final class InDoubtWrites {
-    /** How long a write waits for the new leader. It delays the later responses of its connection meanwhile. */
+    /** How long a write waits for the new leader to confirm it. It delays the later responses of its connection meanwhile. */
     static final int MAX_WAIT_MS = 2_000;
+    /** How long a stopping broker waits for all writes. It is a third of the time that containers usually get to stop. */
+    static final int MAX_STOP_DELAY_MS = 10_000;
     /** The most writes that wait; a further one fails at once. */
     static final int MAX_WRITES = 10_000;
     /** An old producer's write that has waited for replication this long is not resolved. */
@@ -55,6 +57,10 @@ final class InDoubtWrites {
             ProduceListener listener, long deadlineMs) {
         PartitionOfTopicId key() {
             return new PartitionOfTopicId(partition.topicId(), partition.partition());
+        }
+
+        InDoubtWrite waitingFrom(long nowMs) {
+            return new InDoubtWrite(partition, batch, failure, listener, Math.min(batch.deadlineMs(), nowMs + MAX_WAIT_MS));
         }
     }
 
@@ -81,8 +87,8 @@ final class InDoubtWrites {
     void resolve(TopicIdPartition partition, UncommittedBatch batch, ProduceResult failure,
             ProduceListener listener) {
         shard.requireOwner(this);
-        InDoubtWrite write = new InDoubtWrite(partition, batch, failure, listener,
-                Math.min(batch.deadlineMs(), clock.monotonicMs() + MAX_WAIT_MS));
+        InDoubtWrite write = new InDoubtWrite(partition, batch, failure, listener, batch.deadlineMs())
+                .waitingFrom(clock.monotonicMs());
         if (writes.size() < MAX_WRITES && !wouldMislead(write) && mayWait(write) && schedulePoll(0))
             writes.add(write);
         else
@@ -161,20 +167,24 @@ final class InDoubtWrites {
     private void onResponse(Map<PartitionOfTopicId, FetchPartition> queries, FetchResponseData response) {
         Map<PartitionOfTopicId, PartitionData> logs = new HashMap<>();
         for (FetchableTopicResponse topic : response.responses()) {
-            for (PartitionData each : topic.partitions())
-                logs.put(new PartitionOfTopicId(topic.topicId(), each.partitionIndex()), each);
+            for (PartitionData each : topic.partitions()) {
+                if (each.errorCode() == Errors.NONE.code())
+                    logs.put(new PartitionOfTopicId(topic.topicId(), each.partitionIndex()), each);
+            }
         }
-        answer(write -> {
+        Function<InDoubtWrite, @Nullable PartitionData> logOf = write -> {
             FetchPartition query = queries.get(write.key());
-            PartitionData log = logs.get(write.key());
-            return query != null && log != null && query.lastFetchedEpoch() == write.batch().leaderEpoch()
-                    ? resultOf(write, log) : null;
-        });
+            return query != null && query.lastFetchedEpoch() == write.batch().leaderEpoch() ? logs.get(write.key()) : null;
+        };
+        answer(write -> resultOf(write, logOf.apply(write)));
+        // The new leader has these batches, and is waiting for slow followers. An error now would certainly duplicate them.
+        writes.replaceAll(write -> logOf.apply(write) != null && !write.listener().isLostOnFailover()
+                ? write.waitingFrom(clock.monotonicMs()) : write);
     }
 
     /** Returns null while the outcome is open. Below its start, a log has no epochs that could prove anything. */
-    private static @Nullable ProduceResult resultOf(InDoubtWrite write, PartitionData log) {
-        if (log.errorCode() != Errors.NONE.code())
+    private static @Nullable ProduceResult resultOf(InDoubtWrite write, @Nullable PartitionData log) {
+        if (log == null)
             return null;
         ProduceResult success = write.batch().success();
         boolean hasBatch = log.divergingEpoch().epoch() == write.batch().leaderEpoch()

@@ -56,7 +56,7 @@ public final class RecordService implements BrokerService {
     /** Waits until the writes that a hand-over has left {@linkplain InDoubtWrites in doubt} are answered. */
     public void awaitInDoubtWrites() throws InterruptedException {
         try {
-            produce.whenDoubtsResolved().get(InDoubtWrites.MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+            produce.whenDoubtsResolved().get(InDoubtWrites.MAX_STOP_DELAY_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // Their clients send them again when the connections close.
         }

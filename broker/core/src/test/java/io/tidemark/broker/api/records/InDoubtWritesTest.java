@@ -81,6 +81,19 @@ class InDoubtWritesTest {
     }
 
     @Test
+    void batchThatTheNewLeaderHasWaitsForItsSlowFollowersUntilItsRequestTimesOut() {
+        add(OLD_EPOCH, 5_000);
+        add(OLD_EPOCH, 30_000);
+        for (int second = 0; second < 10; second++) {
+            assertThat(results).hasSize(second < 5 ? 0 : 1);
+            respond(log(OLD_EPOCH, 20, 19));
+            passMs(1_000);
+        }
+        respond(log(OLD_EPOCH, 20, 20));
+        assertThat(results).containsExactly(FAILURE, SUCCESS);
+    }
+
+    @Test
     void batchFailsIfOtherRecordsMayHaveItsOffsets() {
         for (PartitionData log : List.of(log(OLD_EPOCH, 19, 50), log(OLD_EPOCH - 1, 30, 50),
                 log(OLD_EPOCH, 30, 50).setLogStartOffset(30))) {

@@ -80,7 +80,7 @@ final class CoordinatorFixture {
         SeededRandomness random = new SeededRandomness(1);
         FailingFaultHandler faults = new FailingFaultHandler();
         LogEnvironment owner = new LogEnvironment(disk, scheduler.clock(), random, faults, 10)
-                .with(ColdReads.of(shard, disk, scheduler.clock(), _ -> new ReadThreads(io, io)));
+                .with(ColdReads.of(shard, disk, scheduler.clock(), 0, _ -> new ReadThreads(io, io)));
         LogConfig config = LogConfig.DEFAULT
                 .with(new LogConfig.Acceptance(MAX_BATCH_BYTES, false, Long.MAX_VALUE, Long.MAX_VALUE));
         try {

@@ -21,7 +21,8 @@ final class HeldLoads {
         this.io = io;
         names.pageCache().hide();
         environment.with(
-                ColdReads.of(shard, names, environment.clock(), _ -> new ReadThreads(this::add, this::add)));
+                ColdReads.of(shard, names, environment.clock(), 0,
+                        _ -> new ReadThreads(this::add, this::add)));
     }
 
     private void add(Runnable load) {

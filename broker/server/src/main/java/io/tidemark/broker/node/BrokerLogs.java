@@ -44,6 +44,9 @@ final class BrokerLogs {
 
     private static final int MIN_OPEN_SEGMENTS_PER_SHARD = 16;
 
+    /** The part of the memory outside the heap that keeps a backfill's pages for other readers of the same records. */
+    private static final int BACKFILL_CACHE_ONE_IN = 10;
+
     private BrokerLogs() {}
 
     /** Returns the cluster id in the log directories, or an empty one if none of them has been used yet. */
@@ -75,7 +78,7 @@ final class BrokerLogs {
                         StoredRecoverySetting.producerExpirationMs(config, environment.disk()));
         PacedDisk disk = pacedDisk(config, environment, shards);
         List<LogEnvironment> owners = ofShards(environment, disk, shards, maxOpen, producers,
-                config.logDirs().getFirst());
+                config.logDirs());
         LogStore.Setup setup = new LogStore.Setup(disk, environment.clock(),
                 environment.randomness(), environment.faults(),
                 partition -> owners.get(placement.shardOf(partition)),
@@ -104,7 +107,10 @@ final class BrokerLogs {
 
     private static List<LogEnvironment> ofShards(NodeEnvironment environment, Disk disk,
             List<? extends Shard> shards,
-            int maxOpenSegments, ProducerBudget producers, Path anyDirectory) {
+            int maxOpenSegments, ProducerBudget producers, List<Path> directories) {
+        Path anyDirectory = directories.getFirst();
+        long keptBytes = (ProcessFiles.memoryBytes() - Runtime.getRuntime().maxMemory())
+                / BACKFILL_CACHE_ONE_IN / directories.size() / shards.size();
         Map<Path, ReadThreads> threads = new ConcurrentHashMap<>();
         AtomicInteger count = new AtomicInteger();
         Function<Path, ReadThreads> threadsOf = directory -> threads.computeIfAbsent(directory,
@@ -115,7 +121,7 @@ final class BrokerLogs {
                 shards.getFirst(), () -> {});
         return shards.stream().map(shard -> new LogEnvironment(disk, environment.clock(),
                 environment.randomness(), environment.faults(), maxOpenSegments, producers)
-                .with(ColdReads.of(shard, disk, environment.clock(), threadsOf))).toList();
+                .with(ColdReads.of(shard, disk, environment.clock(), keptBytes, threadsOf))).toList();
     }
 
     private static PacedDisk pacedDisk(NodeConfig config, NodeEnvironment environment,

@@ -63,11 +63,18 @@ public final class ColdReads {
         this.loading = loading;
     }
 
-    /** Creates those of a shard; {@code threads} returns the threads of a log directory, on any thread. */
-    public static ColdReads of(Shard shard, Disk disk, Clock clock, Function<Path, ReadThreads> threads) {
+    /**
+     * Creates those of a shard.
+     *
+     * @param keptBytes how much of what backfills have read from one log directory may stay in the page cache
+     * @param threads returns the threads of a log directory, on any thread
+     */
+    public static ColdReads of(Shard shard, Disk disk, Clock clock, long keptBytes,
+            Function<Path, ReadThreads> threads) {
         // Concurrent, since the thread that creates or closes a shard's log may open its files.
         Map<Path, DirectoryLoads> known = new ConcurrentHashMap<>();
-        Function<Path, DirectoryLoads> create = path -> new DirectoryLoads(shard, disk, threads.apply(path));
+        Function<Path, DirectoryLoads> create = path -> new DirectoryLoads(shard, disk, threads.apply(path),
+                keptBytes);
         return new ColdReads(new Loading(clock, new ClosedFiles(disk, clock),
                 path -> known.computeIfAbsent(path, create)));
     }

@@ -17,8 +17,11 @@ import org.slf4j.LoggerFactory;
 
 /** Passes a shard's loads to the threads of one log directory, and evicts what backfills have read. Owned by the shard. */
 final class DirectoryLoads {
-    /** So many ranges stay cached after a backfill has passed them, for readers that follow it closely. */
-    static final int KEPT_RANGES = 32;
+    /** At least so many ranges stay cached after a backfill has passed them, for readers that follow it. */
+    static final int MIN_KEPT_RANGES = 32;
+
+    /** The usual size of a range, which is one chunk of a segment. */
+    static final int RANGE_BYTES = 1 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLoads.class);
 
@@ -27,11 +30,13 @@ final class DirectoryLoads {
     private final Shard shard;
     private final Disk disk;
     private final ReadThreads threads;
+    private final long keptRanges;
     private final LoadLane live = new LoadLane();
     private final LoadLane backfill = new LoadLane();
     private final Queue<PassedRange> passed = new ArrayDeque<>();
 
-    DirectoryLoads(Shard shard, Disk disk, ReadThreads threads) {
+    DirectoryLoads(Shard shard, Disk disk, ReadThreads threads, long keptBytes) {
+        keptRanges = Math.max(MIN_KEPT_RANGES, keptBytes / RANGE_BYTES);
         this.shard = shard;
         this.disk = disk;
         this.threads = threads;
@@ -72,7 +77,7 @@ final class DirectoryLoads {
 
     private void start(ReadPriority priority, LoadLane.QueuedLoad queued) {
         List<PassedRange> evicted = new ArrayList<>();
-        while (priority == ReadPriority.BACKFILL && passed.size() > KEPT_RANGES) evicted.add(passed.remove());
+        while (priority == ReadPriority.BACKFILL && passed.size() > keptRanges) evicted.add(passed.remove());
         threads.run(priority, buffer -> {
             evicted.forEach(this::evict);
             queued.load().run(buffer);

@@ -32,7 +32,7 @@ class ColdReadsTest {
     private final SimulatedDisk disk = new SimulatedDisk(1);
     private final Queue<Runnable> live = new ArrayDeque<>();
     private final Queue<Runnable> backfill = new ArrayDeque<>();
-    private final ColdReads cold = ColdReads.of(scheduler.shard("shard"), disk, scheduler.clock(),
+    private final ColdReads cold = ColdReads.of(scheduler.shard("shard"), disk, scheduler.clock(), 0,
             path -> LOG.startsWith(path) ? new ReadThreads(live::add, backfill::add)
                     : new ReadThreads(_ -> {}, _ -> {}));
     private final List<String> loaded = new ArrayList<>();

@@ -162,7 +162,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     private LogStore openStore() {
-        ColdReads cold = ColdReads.of(shard, disk, scheduler.clock(),
+        ColdReads cold = ColdReads.of(shard, disk, scheduler.clock(), 0,
                 _ -> new ReadThreads(loads::add, loads::add));
         return SimulatedReplicas.store(SELF,
                 new LogEnvironment(disk, scheduler.clock(), new SeededRandomness(1),

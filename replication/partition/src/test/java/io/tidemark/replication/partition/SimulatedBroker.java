@@ -103,7 +103,7 @@ final class SimulatedBroker {
             if (!simulation.evictsPages)
                 return owner;
             Executor reads = process.pool("read-" + id + "." + incarnations, 2, 3, READ_DELAY_MS);
-            return owner.with(ColdReads.of(shard, disk, clock, _ -> new ReadThreads(reads, reads)));
+            return owner.with(ColdReads.of(shard, disk, clock, 0, _ -> new ReadThreads(reads, reads)));
         }
 
         SimulatedBroker broker() {

@@ -60,7 +60,8 @@ final class InDoubtWrites {
         }
 
         InDoubtWrite waitingFrom(long nowMs) {
-            return new InDoubtWrite(partition, batch, failure, listener, Math.min(batch.deadlineMs(), nowMs + MAX_WAIT_MS));
+            return new InDoubtWrite(partition, batch, failure, listener,
+                    Math.min(batch.deadlineMs(), nowMs + MAX_WAIT_MS));
         }
     }
 
@@ -174,7 +175,8 @@ final class InDoubtWrites {
         }
         Function<InDoubtWrite, @Nullable PartitionData> logOf = write -> {
             FetchPartition query = queries.get(write.key());
-            return query != null && query.lastFetchedEpoch() == write.batch().leaderEpoch() ? logs.get(write.key()) : null;
+            return query != null && query.lastFetchedEpoch() == write.batch().leaderEpoch()
+                    ? logs.get(write.key()) : null;
         };
         answer(write -> resultOf(write, logOf.apply(write)));
         // The new leader has these batches, and is waiting for slow followers. An error now would certainly duplicate them.

@@ -155,7 +155,7 @@ final class DeadLetterFixture {
         SeededRandomness random = new SeededRandomness(1);
         List<LogEnvironment> owners = shards.stream()
                 .map(each -> new LogEnvironment(disk, scheduler.clock(), random, faults, 10)
-                        .with(ColdReads.of(each, disk, scheduler.clock(), _ -> new ReadThreads(io, io))))
+                        .with(ColdReads.of(each, disk, scheduler.clock(), 0, _ -> new ReadThreads(io, io))))
                 .toList();
         try {
             return LogStore.open(new LogStore.Setup(disk, scheduler.clock(), random, faults,

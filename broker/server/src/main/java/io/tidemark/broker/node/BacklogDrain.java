@@ -61,16 +61,18 @@ final class BacklogDrain {
 
     /** Returns the replicas whose followers are still behind. */
     private List<ReplicaReading> drain() throws InterruptedException {
-        List<ReplicaReading> behind = replicas.readAfter(0).stream().filter(BacklogDrain::isCopying).toList();
+        List<ReplicaReading> behind = replicas.readAfter(0).stream().filter(BacklogDrain::hasBacklog)
+                .toList();
         Map<TopicIdPartition, Long> endOffsets = behind.stream()
                 .collect(Collectors.toMap(ReplicaReading::id, ReplicaReading::endOffset, Math::max));
         long startMs = clock.monotonicMs();
         long progressMs = startMs;
         long nextReportMs = startMs + FIRST_REPORT_MS;
         long leastRecords = Long.MAX_VALUE;
-        while (!behind.isEmpty()) {
+        while (behind.stream().anyMatch(BacklogDrain::canAdvance)) {
             long nowMs = clock.monotonicMs();
-            long records = behind.stream().mapToLong(each -> each.endOffset() - each.highWatermark()).sum();
+            long records = behind.stream().filter(BacklogDrain::canAdvance)
+                    .mapToLong(each -> each.endOffset() - each.highWatermark()).sum();
             if (records < leastRecords) {
                 leastRecords = records;
                 progressMs = nowMs;
@@ -83,17 +85,22 @@ final class BacklogDrain {
                 nextReportMs = nowMs + REPORT_INTERVAL_MS;
             }
             behind = replicas.readAfter(POLL_MS).stream()
-                    .filter(each -> isCopying(each)
+                    .filter(each -> hasBacklog(each)
                             && each.highWatermark() < endOffsets.getOrDefault(each.id(), Long.MIN_VALUE))
                     .toList();
         }
         return behind;
     }
 
+    /** The successor is a member of the ISR or, if that is too small, a replica that has remained eligible. */
+    private static boolean hasBacklog(ReplicaReading replica) {
+        return replica.isLeader() && !replica.isOffline() && (replica.isr() > 1 || !canAdvance(replica))
+                && replica.highWatermark() < replica.endOffset();
+    }
+
     /** Below {@code min.insync.replicas} the high watermark stands still, whatever the followers copy. */
-    private static boolean isCopying(ReplicaReading replica) {
-        return replica.isLeader() && !replica.isOffline() && replica.isr() > 1
-                && replica.isr() >= replica.minIsr() && replica.highWatermark() < replica.endOffset();
+    private static boolean canAdvance(ReplicaReading replica) {
+        return replica.isr() >= replica.minIsr();
     }
 
     private static long bytesOf(List<ReplicaReading> behind) {

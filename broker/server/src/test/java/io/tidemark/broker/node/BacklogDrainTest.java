@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.metrics.ReplicaReading;
 import io.tidemark.common.metrics.ValuesUnavailableException;
 import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SimulatedClock;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -12,9 +13,13 @@ import java.util.function.LongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class BacklogDrainTest {
     private static final int MIN_ISR = 2;
+
+    @RegisterExtension
+    final LoggedLines lines = new LoggedLines(BacklogDrain.class);
 
     @Test
     void waitsUntilTheFollowersHaveCopiedTheBacklog() throws Exception {
@@ -45,6 +50,14 @@ class BacklogDrainTest {
         assertThat(waitMs(_ -> List.of(leader(0, 10, 10), replica(1, false, 3, 0, 10),
                 replica(2, true, MIN_ISR - 1, 0, 10)))).isZero();
         assertThat(waitMs(ms -> List.of(replica(0, ms < 1_000, 3, 0, 10)))).isEqualTo(1_000);
+    }
+
+    @Test
+    void warnsOfABacklogThatATooSmallIsrCannotCommit() throws Exception {
+        assertThat(waitMs(ms -> List.of(replica(0, true, MIN_ISR - 1, 0, 10), leader(1, ms, 500))))
+                .isEqualTo(500);
+        assertThat(lines.messages()).singleElement().asString()
+                .contains("1 partitions, such as events-0, lack about 10 bytes");
     }
 
     @Test

@@ -1,12 +1,10 @@
 package io.tidemark.common.port;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Reads the {@link DirtyLimits} from procfs and sysfs. Linux begins to pause writers halfway between its background
@@ -20,7 +18,6 @@ final class LinuxDirtyLimits {
 
     /** The part of a version 1 cgroup's free memory that may be dirty. The rest is for reads, and for the process to grow. */
     private static final double RATIO_OF_VERSION_1 = 2.0 / 3;
-    private static final Pattern MEMORY_OF_VERSION_1 = Pattern.compile("(?m)^\\d+:([^:]*,)?memory[,:]");
 
     private final Path procfs;
     private final Path sysfs;
@@ -43,16 +40,13 @@ final class LinuxDirtyLimits {
         long dirtyable = bytes(pages, "nr_free_pages", "nr_active_file", "nr_inactive_file");
         if (threshold == 0 || dirtyable == 0)
             return DirtyLimits.UNKNOWN;
-        double ratio = hasCgroupOfVersion1() ? RATIO_OF_VERSION_1 : pausedFrom / dirtyable;
-        return new DirtyLimits((long) pausedFrom - bytes(pages, "nr_dirty", "nr_writeback"),
+        MemoryCgroup cgroup = MemoryCgroup.ofSelf(procfs, sysfs);
+        double ratio = cgroup.isOfVersion1() ? RATIO_OF_VERSION_1 : pausedFrom / dirtyable;
+        long unwritten = bytes(pages, "nr_dirty", "nr_writeback");
+        return new DirtyLimits((long) pausedFrom - unwritten,
                 (long) (ratio * (memoryBytes - (anonymousKib << 10))),
-                (long) (pausedFrom / threshold * thresholdOfDevice(directory, threshold)));
-    }
-
-    private boolean hasCgroupOfVersion1() throws IOException {
-        Path cgroups = procfs.resolve("self/cgroup");
-        return Files.exists(cgroups)
-                && MEMORY_OF_VERSION_1.matcher(Files.readString(cgroups, StandardCharsets.ISO_8859_1)).find();
+                (long) (pausedFrom / threshold * thresholdOfDevice(directory, threshold)),
+                Math.min(unwritten, cgroup.unwrittenBytes().orElse(unwritten)));
     }
 
     private long bytes(Map<String, Long> pages, String... counters) {

@@ -48,7 +48,7 @@ class LinuxDirtyLimitsTest {
 
     @Test
     void containerGetsTheMachinesRatioOfItsMemoryThatTheProcessLeavesFree() throws IOException {
-        assertThat(read()).isEqualTo(new DirtyLimits(800 * PAGE, 300 * PAGE, 1_200 * PAGE));
+        assertThat(read()).isEqualTo(new DirtyLimits(800 * PAGE, 300 * PAGE, 1_200 * PAGE, 400 * PAGE));
     }
 
     @ParameterizedTest
@@ -57,6 +57,18 @@ class LinuxDirtyLimitsTest {
     void containerOfCgroupVersion1GetsMostOfItsFreeMemory(String cgroup, long pages) throws IOException {
         write("proc/self/cgroup", "9:name=systemd:/\n" + cgroup + "\n");
         assertThat(read().processBytes() / PAGE).isEqualTo(pages);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0::/job, job, file_", "0::/, '', file_", "4:memory:/job, memory/job, total_",
+        "4:memory:/docker/id, memory, total_"})
+    void unwrittenBytesAreThoseOfTheCgroupIfItTellsThem(String cgroup, String directory, String prefix)
+            throws IOException {
+        write("proc/self/cgroup", cgroup + "\n");
+        assertThat(read().unwrittenBytes()).isEqualTo(400 * PAGE);
+        write("sys/fs/cgroup/" + directory + "/memory.stat",
+                prefix + "dirty 4096\n" + prefix + "writeback 8192\n");
+        assertThat(read().unwrittenBytes()).isEqualTo(3 * PAGE);
     }
 
     @ParameterizedTest

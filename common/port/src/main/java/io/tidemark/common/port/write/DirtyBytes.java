@@ -16,6 +16,8 @@ final class DirtyBytes {
     /** The age at which the system's limits are read again, while they matter. */
     static final long REFRESH_MS = 100;
 
+    private static final long NEVER = Long.MIN_VALUE;
+
     /**
      * What the system has room for.
      *
@@ -39,6 +41,9 @@ final class DirtyBytes {
     private final Clock clock;
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
     private final AtomicLong writtenSinceRefresh = new AtomicLong();
+    /** The bytes that the kernel has written on its own, and for which {@link #remove} has yet to be called. */
+    private final AtomicLong removedEarly = new AtomicLong();
+    private volatile long removedEarlyAtMs = NEVER;
     private volatile Loan loan = new Loan(0, 0, 0, Long.MIN_VALUE);
 
     /**
@@ -69,8 +74,19 @@ final class DirtyBytes {
 
     /** Counts bytes that have been written to the disk. */
     void remove(long bytes) {
+        long early = removedEarly.getAndUpdate(left -> Math.max(0, left - bytes));
+        release(Math.max(0, bytes - early));
+    }
+
+    private void release(long bytes) {
         add(-bytes);
         writtenSinceRefresh.addAndGet(bytes);
+    }
+
+    /** Returns how long ago the system last showed that it has written some of these bytes on its own. */
+    long msSinceSystemProgress() {
+        long atMs = removedEarlyAtMs;
+        return atMs == NEVER ? Long.MAX_VALUE : clock.monotonicMs() - atMs;
     }
 
     /** Returns how many more bytes fit. It counts only the share while at least half of that is free. */
@@ -93,11 +109,30 @@ final class DirtyBytes {
         long allBytes = all.get();
         long ownBytes = own.get();
         DirtyLimits limits = system.get();
+        long written = removeEarly(Math.min(ownBytes, own.get()) - limits.unwrittenBytes());
+        allBytes -= written;
+        ownBytes -= written;
         long allLimit = Math.min(allBytes + limits.machineRoomBytes(), limits.processBytes());
         long limit = Math.min(limits.deviceBytes(), allLimit - (allBytes - ownBytes));
         long lowered = Math.max(limit, loan.grantedBytes - writtenSinceRefresh.getAndSet(0) / 2);
         loan = new Loan(allLimit, limits.deviceBytes(), Math.min(lowered, ownBytes + reserveBytes),
                 clock.monotonicMs() + REFRESH_MS);
         isRefreshing.set(false);
+    }
+
+    /**
+     * The kernel writes whole files in an order of its own. On a slow disk the oldest bytes can wait behind those for a minute,
+     * and all writers would stop meanwhile if only they made room.
+     *
+     * @param bytes by how much the count exceeds that of the system
+     * @return how many were removed
+     */
+    private long removeEarly(long bytes) {
+        if (bytes <= 0)
+            return 0;
+        release(bytes);
+        removedEarly.addAndGet(bytes);
+        removedEarlyAtMs = clock.monotonicMs();
+        return bytes;
     }
 }

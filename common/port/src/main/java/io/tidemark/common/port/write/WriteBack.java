@@ -91,9 +91,10 @@ final class WriteBack {
         return load.isHeavy() || isBehind();
     }
 
-    /** A piece that takes long is no stall while writers can still use the page cache. */
+    /** A piece that takes long is no stall while writers can still use the page cache, or the disk writes other ones. */
     long stalledMs() {
-        return dirtyBytes.roomBytes() < shareBytes / 4 ? pieces.stalledMs() : 0;
+        return dirtyBytes.roomBytes() < shareBytes / 4
+                ? Math.min(pieces.stalledMs(), dirtyBytes.msSinceSystemProgress()) : 0;
     }
 
     private long excessBytes() {

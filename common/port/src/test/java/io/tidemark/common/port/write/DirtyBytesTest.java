@@ -18,7 +18,7 @@ class DirtyBytesTest {
 
     private final AtomicLong all = new AtomicLong();
     private final Queue<Runnable> reads = new ArrayDeque<>();
-    private DirtyLimits system = new DirtyLimits(1_000, 1_000, 1_000);
+    private DirtyLimits system = limits(1_000, 1_000, 1_000);
     private long nowMs;
 
     private DirtyBytes directoryWith(long bytes) {
@@ -37,6 +37,10 @@ class DirtyBytesTest {
         return directory;
     }
 
+    private static DirtyLimits limits(long machineRoom, long process, long device) {
+        return new DirtyLimits(machineRoom, process, device, DirtyLimits.UNKNOWN.unwrittenBytes());
+    }
+
     private long currentRoomOf(DirtyBytes directory) {
         nowMs += DirtyBytes.REFRESH_MS;
         directory.roomBytes();
@@ -49,13 +53,13 @@ class DirtyBytesTest {
         "0, 0, 0, 20"})
     void lowestLimitOfTheSystemAppliesButNeverTakesTheShare(long machineRoom, long process, long device,
             long room) {
-        system = new DirtyLimits(machineRoom, process, device);
+        system = limits(machineRoom, process, device);
         assertThat(currentRoomOf(directoryWith(80))).isEqualTo(room);
     }
 
     @Test
     void directoriesBorrowFromTheSameRoom() {
-        system = new DirtyLimits(200, 1_000, 1_000);
+        system = limits(200, 1_000, 1_000);
         DirtyBytes first = directoryWith(80);
         DirtyBytes second = directoryWith(60);
         assertThat(currentRoomOf(first)).isEqualTo(200);
@@ -70,7 +74,7 @@ class DirtyBytesTest {
     void writersGetHalfOfTheDiskWhileADirectoryReturnsWhatItHasBorrowed() {
         DirtyBytes directory = directoryWith(500);
         assertThat(currentRoomOf(directory)).isEqualTo(500);
-        system = new DirtyLimits(-400, 1_000, 1_000);
+        system = limits(-400, 1_000, 1_000);
         assertThat(currentRoomOf(directory)).isEqualTo(RESERVE);
 
         directory.add(RESERVE);
@@ -84,11 +88,30 @@ class DirtyBytesTest {
 
     @Test
     void shareOfAnotherDirectoryDoesNotStopTheWritersOfABorrower() {
-        system = new DirtyLimits(1_000, 300, 1_000);
+        system = limits(1_000, 300, 1_000);
         DirtyBytes borrower = directoryWith(250);
         currentRoomOf(borrower);
         directoryWith(SHARE);
         assertThat(currentRoomOf(borrower)).isEqualTo(RESERVE);
+    }
+
+    @Test
+    void whatTheKernelWritesOnItsOwnMakesRoomOnce() {
+        DirtyBytes directory = directoryWith(300);
+        system = new DirtyLimits(1_000, 300, 1_000, 300);
+        assertThat(currentRoomOf(directory)).isZero();
+        assertThat(directory.msSinceSystemProgress()).isEqualTo(Long.MAX_VALUE);
+
+        system = new DirtyLimits(1_000, 300, 1_000, 250);
+        assertThat(currentRoomOf(directory)).isEqualTo(50);
+        assertThat(currentRoomOf(directory)).isEqualTo(50);
+        assertThat(directory.msSinceSystemProgress()).isEqualTo(DirtyBytes.REFRESH_MS);
+
+        directory.remove(30);
+        assertThat(directory.get()).isEqualTo(250);
+        directory.remove(270);
+        assertThat(directory.get()).isZero();
+        assertThat(all).hasValue(0);
     }
 
     @Test

@@ -115,7 +115,7 @@ class PacedDiskTest {
 
         @Override
         public DirtyLimits dirtyLimits(Path path) {
-            return new DirtyLimits(Integer.MAX_VALUE, 48 * MIB, Integer.MAX_VALUE);
+            return new DirtyLimits(Integer.MAX_VALUE, 48 * MIB, Integer.MAX_VALUE, Integer.MAX_VALUE);
         }
     }
 

@@ -142,6 +142,12 @@ public final class Namespaces implements NodeHosts, AutoCloseable {
                     + "kbit limit " + queueBytes)));
     }
 
+    /** Ends {@link #narrowLinks}. */
+    public void widenLinks() {
+        for (int node = 1; node <= nodes; node++)
+            SystemCommand.run(inside(node, words("tc qdisc del dev eth0 root")));
+    }
+
     /** Removes all cuts. */
     public void heal() {
         for (int node = 1; node <= nodes; node++)

@@ -8,11 +8,11 @@ import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.TopicHealth;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -29,14 +29,16 @@ class CongestedLinksIT {
     private static final int NODES = 3;
     private static final int PARTITIONS = 12;
     private static final String TOPIC = "congested";
+    private static final String BULK_TOPIC = "bulk";
     private static final int PATIENCE_MS = 90_000;
 
-    /** A packet waits for up to 1.6 s, which is longer than a broker's session. */
-    private static final int LINK_KILOBITS = 2_000;
+    /** A packet waits for up to 3 s, which is longer than a broker's session. */
+    private static final int LINK_KILOBITS = 1_000;
     private static final int QUEUE_BYTES = 400_000;
 
-    /** Each node has to send its third to two followers, which takes about 20 s. */
-    private static final int RECORDS = 360;
+    /** Each topic gets more than the links can carry. */
+    private static final int RECORDS = 600;
+    private static final int INTERVAL_MS = 50;
     private static final int RECORD_BYTES = 20_000;
 
     /** Nodes that have just started are patient in any case. */
@@ -54,7 +56,8 @@ class CongestedLinksIT {
                         namespaces)) {
             cluster.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
-                admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) NODES))).all()
+                admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) NODES),
+                        new NewTopic(BULK_TOPIC, NODES, (short) NODES))).all()
                         .get(PATIENCE_MS, TimeUnit.MILLISECONDS);
                 TopicHealth health = new TopicHealth(cluster, TOPIC);
                 health.await(admin, PATIENCE_MS);
@@ -62,8 +65,7 @@ class CongestedLinksIT {
                 List<Integer> leaderEpochs = leaderEpochs(health);
                 long quorumEpoch = quorumEpoch(admin);
 
-                namespaces.narrowLinks(LINK_KILOBITS, QUEUE_BYTES);
-                writeBurst(cluster.bootstrapServers());
+                overload(cluster, namespaces);
 
                 assertThat(quorumEpoch(admin)).as("epoch of the quorum").isEqualTo(quorumEpoch);
                 assertThat(leaderEpochs(health)).as("leader epochs").isEqualTo(leaderEpochs);
@@ -71,16 +73,26 @@ class CongestedLinksIT {
         }
     }
 
-    private static void writeBurst(String bootstrapServers) throws Exception {
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", bootstrapServers), new ByteArraySerializer(),
-                new ByteArraySerializer())) {
-            List<Future<RecordMetadata>> sent = IntStream.range(0, RECORDS)
-                    .mapToObj(i -> producer
-                            .send(new ProducerRecord<>(TOPIC, i % PARTITIONS, null, new byte[RECORD_BYTES])))
-                    .toList();
+    private static void overload(TidemarkCluster cluster, Namespaces namespaces) throws Exception {
+        try (KafkaProducer<byte[], byte[]> producer = producer(cluster, "all");
+                KafkaProducer<byte[], byte[]> bulk = producer(cluster, "1")) {
+            namespaces.narrowLinks(LINK_KILOBITS, QUEUE_BYTES);
+            List<Future<RecordMetadata>> sent = new ArrayList<>();
+            for (int i = 0; i < RECORDS; i++) {
+                sent.add(producer
+                        .send(new ProducerRecord<>(TOPIC, i % PARTITIONS, null, new byte[RECORD_BYTES])));
+                sent.add(
+                        bulk.send(new ProducerRecord<>(BULK_TOPIC, i % NODES, null, new byte[RECORD_BYTES])));
+                Pause.ms(INTERVAL_MS);
+            }
+            namespaces.widenLinks();
             for (Future<RecordMetadata> each : sent) each.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
         }
+    }
+
+    private static KafkaProducer<byte[], byte[]> producer(TidemarkCluster cluster, String acks) {
+        return new KafkaProducer<>(Map.of("bootstrap.servers", cluster.bootstrapServers(), "acks", acks),
+                new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     private static List<Integer> leaderEpochs(TopicHealth health) throws IOException {

@@ -135,19 +135,6 @@ public final class Namespaces implements NodeHosts, AutoCloseable {
         }
     }
 
-    /** Limits what each node sends. Packets wait in a queue of this size, and are dropped when it is full. */
-    public void narrowLinks(int kilobits, int queueBytes) {
-        for (int node = 1; node <= nodes; node++)
-            SystemCommand.run(inside(node, words("tc qdisc add dev eth0 root tbf burst 16kb rate " + kilobits
-                    + "kbit limit " + queueBytes)));
-    }
-
-    /** Ends {@link #narrowLinks}. */
-    public void widenLinks() {
-        for (int node = 1; node <= nodes; node++)
-            SystemCommand.run(inside(node, words("tc qdisc del dev eth0 root")));
-    }
-
     /** Removes all cuts. */
     public void heal() {
         for (int node = 1; node <= nodes; node++)

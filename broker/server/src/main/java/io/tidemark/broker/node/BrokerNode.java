@@ -147,7 +147,7 @@ final class BrokerNode {
     }
 
     private ControllerCalls newCalls() {
-        return new AdaptiveTimeouts(connections, environment.clock());
+        return new AdaptiveTimeouts(connections, environment.clock(), RoundTripTimes.OF_NODES::congestionMs);
     }
 
     private RpcTransport transport() {

@@ -30,7 +30,7 @@ final class SessionWorld extends ClientWorld implements SessionListener {
     SessionWorld(long seed, String clusterId) {
         super(seed);
         ClientEnvironment environment = new ClientEnvironment(shard,
-                new AdaptiveTimeouts(calls, scheduler.clock()), scheduler.clock(),
+                new AdaptiveTimeouts(calls, scheduler.clock(), () -> 0), scheduler.clock(),
                 random.fork("client"),
                 process.pool("pool", 1, 10, 3), faults);
         List<Listener> listeners = List.of(

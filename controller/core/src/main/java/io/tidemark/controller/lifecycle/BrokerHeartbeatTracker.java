@@ -122,7 +122,15 @@ final class BrokerHeartbeatTracker {
                 break;
             if (!each.isSuspected()) {
                 each.suspect(nowNanos + extraNanos.applyAsLong(each.brokerId()));
-            } else if (nowNanos - each.suspectedNanos() >= confirmNanos) {
+                continue;
+            }
+            if (nowNanos - each.suspectedNanos() < confirmNanos)
+                continue;
+            // The cause of a silence, such as congestion, may have been measured only since the suspicion.
+            long endNanos = each.contactNanos() + timeoutNanos + extraNanos.applyAsLong(each.brokerId());
+            if (endNanos > nowNanos) {
+                each.suspect(endNanos);
+            } else {
                 all.remove();
                 silent.add(each);
             }

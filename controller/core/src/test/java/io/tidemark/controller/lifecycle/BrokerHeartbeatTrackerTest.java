@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 
 /** Session timeouts, with times as arguments. */
 class BrokerHeartbeatTrackerTest {
-    private final BrokerHeartbeatTracker tracker = new BrokerHeartbeatTracker(100, 10, _ -> 0);
+    private long extraNanos;
+    private final BrokerHeartbeatTracker tracker = new BrokerHeartbeatTracker(100, 10, _ -> extraNanos);
     private final FakeConnection connection = new FakeConnection("line");
 
     @Test
@@ -18,6 +19,16 @@ class BrokerHeartbeatTrackerTest {
         assertThat(tracker.expire(105)).isEmpty();
         assertThat(tracker.expire(110)).extracting(BrokerHeartbeatState::brokerId).containsExactly(1);
         assertThat(tracker.all()).isEmpty();
+    }
+
+    @Test
+    void anExtensionThatBeginsAfterTheSuspicionStillCounts() {
+        tracker.begin(1, 7, 0, 0);
+        assertThat(tracker.expire(100)).isEmpty();
+        extraNanos = 500;
+        assertThat(tracker.expire(110)).isEmpty();
+        assertThat(tracker.nanosToNextCheck(550)).hasValue(60);
+        assertThat(tracker.expire(610)).hasSize(1);
     }
 
     @Test

@@ -14,7 +14,8 @@ class AdaptiveTimeoutsTest {
 
     private final SimulatedClock clock = new SimulatedClock();
     private final SilentControllers controllers = new SilentControllers();
-    private final AdaptiveTimeouts calls = new AdaptiveTimeouts(controllers, clock);
+    private int congestionMs;
+    private final AdaptiveTimeouts calls = new AdaptiveTimeouts(controllers, clock, () -> congestionMs);
 
     /** Each call takes its whole timeout. */
     private final class SilentControllers implements ControllerCalls {
@@ -43,6 +44,17 @@ class AdaptiveTimeoutsTest {
         assertThat(waitedMs(2, 400)).as("another controller").isEqualTo(400);
         clock.advanceMs(13L * AdaptiveTimeouts.HALF_LIFE_MS);
         assertThat(waitedMs(1, 400)).isEqualTo(400);
+    }
+
+    @Test
+    void congestionExtendsShortCallsAndPullsButNoTimeoutOfAClient() {
+        congestionMs = 7_500;
+        assertThat(waitedMs(1, 1_000)).isEqualTo(8_500);
+        assertThat(waitedMs(1, 30_000)).isEqualTo(30_000);
+
+        long sentMs = clock.monotonicMs();
+        calls.call(1, PullRequest.getDefaultInstance(), 2_000, _ -> {});
+        assertThat(clock.monotonicMs() - sentMs).isEqualTo(9_500);
     }
 
     @Test

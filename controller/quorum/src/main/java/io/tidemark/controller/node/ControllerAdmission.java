@@ -6,6 +6,7 @@ import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.client.BootstrapSearch;
 import io.tidemark.controller.client.BootstrapSearch.KnownByAnotherDirectory;
@@ -121,7 +122,8 @@ final class ControllerAdmission {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport,
                 number -> BootstrapSearch.address(servers, number), RpcControllerCalls.CONNECT_TIMEOUT_MS);
         CompletableFuture<List<Voter>> findVoters = BootstrapSearch
-                .ofController(shard, new AdaptiveTimeouts(calls, clock), servers,
+                .ofController(shard,
+                        new AdaptiveTimeouts(calls, clock, RoundTripTimes.OF_NODES::congestionMs), servers,
                         transport.handshake()::hello, identity.nodeId(),
                         rejectionTimeoutMs)
                 .begin();
@@ -161,7 +163,8 @@ final class ControllerAdmission {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport, this::address,
                 RpcControllerCalls.CONNECT_TIMEOUT_MS);
         Set<Integer> ids = voters.stream().map(Voter::nodeId).collect(Collectors.toSet());
-        AdmissionRound rounds = new AdmissionRound(shard, new AdaptiveTimeouts(calls, clock),
+        AdmissionRound rounds = new AdmissionRound(shard,
+                new AdaptiveTimeouts(calls, clock, RoundTripTimes.OF_NODES::congestionMs),
                 transport.handshake(), identity, ids,
                 reported, verdict -> {
                     calls.close();

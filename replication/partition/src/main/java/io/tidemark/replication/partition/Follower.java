@@ -7,6 +7,7 @@ import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOutcome.Refused;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.replica.DiskShare;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.FetchPosition;
@@ -85,6 +86,13 @@ final class Follower implements PartitionRole {
     boolean isBehind() {
         return leaderHighWatermark == Long.MAX_VALUE ? !registration.isr().contains(brokerId)
                 : local.log().logEndOffset() < leaderHighWatermark;
+    }
+
+    /** Returns its part of a slow disk. It has one of its own if writers wait for it, in the ISR or to complete that. */
+    DiskShare diskShare() {
+        boolean isAwaited = registration.isr().contains(brokerId)
+                || registration.isr().size() < local.minInsyncReplicas(registration.replicas().size());
+        return isAwaited ? local.diskShare() : local.catchUpShare();
     }
 
     /**

@@ -51,7 +51,7 @@ public final class ReplicaFetching {
             return 0;
         if (!follower.hasRoom())
             return Follower.ROOM_CHECK_MS;
-        return Math.max(local.appendDelayMs(false),
+        return Math.max(local.appendDelayMs(follower.diskShare(), false),
                 follower.isBehind() ? traffic.throttle().fetchDelayMs() : 0);
     }
 
@@ -64,7 +64,8 @@ public final class ReplicaFetching {
     public boolean fetched(FetchPosition position, LeaderResponse response) {
         shard.requireOwner(local.id());
         traffic.receivedFromLeader(response.records().remaining());
-        local.diskShare().copied(response.records().remaining());
+        if (role.get() instanceof Follower follower)
+            follower.diskShare().copied(response.records().remaining());
         return role.serve(now -> now instanceof Follower follower && !jobs.isLogHeld()
                 && step(follower, follower.fetched(position, response)), _ -> false);
     }

@@ -12,11 +12,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads and the clock with which the replicas of one shard work on their logs in the background.
+ * The threads, the clock and the disks' bandwidth with which the replicas of one shard work on their logs in the background.
  *
  * @param io runs flushes, truncations and copies; it may reject tasks
  */
-public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimits limits) {
+public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimits limits,
+        CatchUpShares catchUp) {
     /** Work that may block, for an I/O thread. */
     public interface BlockingWork {
         void run() throws IOException;

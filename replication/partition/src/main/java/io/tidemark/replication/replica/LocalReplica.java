@@ -197,12 +197,17 @@ public final class LocalReplica {
     }
 
     /** As {@link DiskShare#delayMs}, and also delays a replica that closes segments faster than they are flushed. */
-    public long appendDelayMs(boolean isLeader) {
-        return Math.max(diskShare.delayMs(), flushes.isOutpaced(isLeader) ? ROLL_CHECK_MS : 0);
+    public long appendDelayMs(DiskShare share, boolean isLeader) {
+        return Math.max(share.delayMs(), flushes.isOutpaced(isLeader) ? ROLL_CHECK_MS : 0);
     }
 
     public DiskShare diskShare() {
         return diskShare;
+    }
+
+    /** Returns the share that it has with others while it follows and no writer waits for it. */
+    public DiskShare catchUpShare() {
+        return context.catchUp().of(directory);
     }
 
     /** Returns which records the disk under its log has room for. */

@@ -2,17 +2,23 @@ package io.tidemark.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
 import io.tidemark.replication.replica.DiskShare;
+import io.tidemark.replication.request.LeaderResponse;
 import io.tidemark.replication.request.ProduceRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SlowDiskTest implements DirectoryWrites {
@@ -97,6 +103,26 @@ class SlowDiskTest implements DirectoryWrites {
         bytesPerMs = Double.POSITIVE_INFINITY;
         it.passMs(DiskShare.MAX_DELAY_MS);
         assertThat(it.log.logEndOffset()).isEqualTo(14);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, true", "1, true, false", "2, false, false"})
+    void followersThatNoWriterWaitsForShareOneRate(int minInsync, boolean isInSync,
+            boolean isDelayedByTheOther) {
+        OneReplica broker = new OneReplica(LogConfig.DEFAULT, minInsync);
+        broker.store.directories().getFirst().paceBy(this);
+        bytesPerMs = 1_000;
+        Partition other = broker.openAnother(1);
+        PartitionRegistration following = new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2, 3),
+                isInSync ? BrokerIds.of(1, 2) : BrokerIds.of(2));
+        broker.run(() -> List.of(broker.partition, other).forEach(each -> each.assign(following)));
+
+        ReplicaFetching copying = broker.partition.fetching();
+        broker.run(() -> copying.fetched(Objects.requireNonNull(copying.nextFetch()),
+                new LeaderResponse(Errors.NONE, 1, 0, null, Batches.of(0, new byte[BATCH_BYTES]))));
+
+        assertThat(broker.call(copying::throttledMs)).isPositive();
+        assertThat(broker.call(other.fetching()::throttledMs) > 0).isEqualTo(isDelayedByTheOther);
     }
 
     @Test

@@ -131,12 +131,20 @@ final class FollowedPartitions {
             ready.addAll(followed.keySet());
             toForget.clear();
         }
+        // Those in the session would each get one more response, which for a backlog adds up to far more than a slow disk has room for.
+        if (lane == FetchLane.CATCHING_UP && ready.stream().anyMatch(this::isThrottled))
+            ready.addAll(followed.keySet());
         Set<PartitionKey> returned = takeReturned();
         session.begin(request, positions(), toForget, maxPartitionBytes);
         ready.clear();
         toForget.clear();
         if (ready.addAll(returned))
             onChange.run();
+    }
+
+    private boolean isThrottled(PartitionKey key) {
+        Followed each = followed.get(key);
+        return each != null && each.partition.fetching().throttledMs() > 0;
     }
 
     /**

@@ -9,6 +9,7 @@ import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -148,6 +150,31 @@ class LeaderFetcherTest {
         shard.run(() -> inSync.response().accept(new FetchResponseData().setSessionId(1)));
         passMs(1);
         assertThat(requests.getLast().connection()).isEqualTo(inSync.connection());
+    }
+
+    @Test
+    void allFollowersThatCatchUpPauseOnceTheirDiskHasNoRoom() {
+        AtomicBoolean hasRoom = new AtomicBoolean(true);
+        store.directories().getFirst().paceBy(new DirectoryWrites() {
+            @Override
+            public double bytesPerMs() {
+                return hasRoom.get() ? Double.POSITIVE_INFINITY : 0;
+            }
+        });
+        assign(LEADER, BrokerIds.of(LEADER));
+        assign(openPartition(new TopicIdPartition(ID.topicId(), 1, "t")), LEADER, BrokerIds.of(LEADER));
+        isReachable = true;
+        passMs(2_000);
+        int before = requests.size();
+
+        hasRoom.set(false);
+        answer(requests.getLast(), 100);
+        passMs(1_000);
+        assertThat(requests).hasSize(before);
+
+        hasRoom.set(true);
+        passMs(100);
+        assertThat(lastRequest().topics().getFirst().partitions()).hasSize(2);
     }
 
     /** The leader would not repeat the high watermark of the response that came in between. */

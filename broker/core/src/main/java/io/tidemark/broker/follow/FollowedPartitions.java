@@ -131,7 +131,7 @@ final class FollowedPartitions {
             ready.addAll(followed.keySet());
             toForget.clear();
         }
-        // Those in the session would each get one more response, which for a backlog adds up to far more than a slow disk has room for.
+        // Each partition in the session would get one more response, far more in all than a slow disk has room for.
         if (lane == FetchLane.CATCHING_UP && ready.stream().anyMatch(this::isThrottled))
             ready.addAll(followed.keySet());
         Set<PartitionKey> returned = takeReturned();

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
- * Extends short timeouts while a controller responds slowly or the network is congested. With a fixed one, no call to a busy or distant controller would
- * ever succeed. This does not delay a failover, since callers ask the other voters while they wait. Confined to the caller's
- * shard; one entry for each controller.
+ * Extends short timeouts while a controller responds slowly or the network is congested. With a fixed one, no call to a
+ * busy or distant controller would ever succeed. This does not delay a failover, since callers ask the other voters while
+ * they wait. Confined to the caller's shard; one entry for each controller.
  */
 public final class AdaptiveTimeouts implements ControllerCalls {
     /** A call with a longer timeout waits for something, such as new metadata, so its duration is ignored. */

@@ -10,9 +10,9 @@ import java.util.function.IntSupplier;
 /**
  * How long a member may fetch nothing of a partition before it counts as silent. That is
  * {@link ReplicationLimits#quickLagMs}, and up to {@link ReplicationLimits#stallMs} if there is a sign that it is merely
- * busy. On a congested network or a starved machine these times grow, up to the lag time. A shard assumes such a machine when its first
- * writers wait: no timer has measured it yet, and the followers of a new cluster are still loading their classes. Owned
- * by the shard; one entry for each broker.
+ * busy. On a congested network or a starved machine these times grow, up to the lag time. A shard assumes such a machine
+ * when its first writers wait: no timer has measured it yet, and the followers of a new cluster are still loading their
+ * classes. Owned by the shard; one entry for each broker.
  */
 final class SilenceAllowance {
     /** A member may take this many times as long for a fetch as any has recently. */

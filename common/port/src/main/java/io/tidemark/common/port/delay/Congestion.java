@@ -5,8 +5,8 @@ import io.tidemark.common.port.Clock;
 /**
  * How much longer a running node may be silent because packets wait in the network's queues. A queue that fills up will
  * soon drop packets, and TCP doubles its pause after each loss, so a connection can be silent for many times the wait
- * that has been measured. A cut or a dead machine produces no measurement, and so is detected as quickly as before. Safe
- * on any thread.
+ * that has been measured. A cut or a dead machine produces no measurement, so on a calm network it is detected quickly.
+ * Safe on any thread.
  */
 final class Congestion {
     /** With the default session of 1.5 s this makes 9 s, which is Kafka's. */

@@ -33,6 +33,9 @@ final class ReplicationWindow {
      */
     private long creditBytes;
 
+    /** Whether a write has passed at its deadline since the window last had room. */
+    private boolean wasOverrun;
+
     /** When the high watermark last advanced, or the log grew beyond it. */
     private long progressMs;
 
@@ -69,7 +72,17 @@ final class ReplicationWindow {
     }
 
     boolean mayBorrow() {
-        return unreplicatedBytes < MAX_BYTES && !isStalled(shared.nowMs());
+        return unreplicatedBytes < MAX_BYTES && !isOverrun() && !isStalled(shared.nowMs());
+    }
+
+    /** Called before the append of a write that passes at its deadline. */
+    void markOverrun() {
+        wasOverrun = true;
+    }
+
+    /** Returns whether it is still overfull after a write has passed at its deadline. */
+    boolean isOverrun() {
+        return wasOverrun && isOverfull();
     }
 
     /** Returns whether replication has stopped, rather than being slow. */
@@ -111,16 +124,17 @@ final class ReplicationWindow {
         replicated.add(recentBytes, nowMs);
         shared.span().replicated(bytes, nowMs);
         shared.replicated(recentBytes, nowMs);
+        wasOverrun = isOverrun();
         updateBorrowed(nowMs);
     }
 
     /**
-     * Settles with the shared window. A partition that is stalled, or that copies the backlog of an outage, would keep
-     * other partitions waiting for long; it cannot borrow, and owes nothing.
+     * Settles with the shared window. A partition that is stalled or overrun, or that copies the backlog of an outage,
+     * would keep other partitions waiting for long; it cannot borrow, and owes nothing.
      */
     void updateBorrowed(long nowMs) {
         boolean isExempt = unreplicatedBytes <= MIN_BYTES || unreplicatedBytes > 2 * MAX_BYTES
-                || isStalled(nowMs);
+                || isOverrun() || isStalled(nowMs);
         long borrowed = isExempt ? 0 : Math.max(0, unreplicatedBytes - size(nowMs));
         shared.addLent(borrowed - borrowedBytes);
         borrowedBytes = borrowed;
@@ -131,6 +145,7 @@ final class ReplicationWindow {
         unreplicatedBytes = 0;
         creditBytes = 0;
         reserveBytes = 0;
+        wasOverrun = false;
         updateBorrowed(shared.nowMs());
     }
 }

@@ -67,9 +67,11 @@ public final class WriteGate {
             return;
         }
         boolean isNext = !held.hasWriteOf(write.connection());
-        if (isNext && tryTakeReserve(write)) {
+        boolean isDue = isDue(write);
+        // A flood of due writes passes anyway, and would leave light writers nothing of the reserve.
+        if (isNext && !(isDue && window.isOverrun()) && tryTakeReserve(write)) {
             finish(write);
-        } else if (isNext && isDue(write)) {
+        } else if (isNext && isDue) {
             overrun(write);
         } else {
             held.add(write, shared.nowMs());
@@ -114,7 +116,7 @@ public final class WriteGate {
                 || !isCommitting.getAsBoolean() || isExempt(write);
     }
 
-    /** Writers with acks 0 and 1 wait for followers that copy, but not for one that has stopped. */
+    /** Writers with acks=1 wait for followers that copy, but not for one that has stopped. */
     private boolean isExempt(IncomingWrite write) {
         return !write.awaitsReplication() && window.isStalled(shared.nowMs());
     }
@@ -277,6 +279,7 @@ public final class WriteGate {
 
     private void overrun(IncomingWrite due) {
         hasOverrun = true;
+        window.markOverrun();
         finish(due);
     }
 

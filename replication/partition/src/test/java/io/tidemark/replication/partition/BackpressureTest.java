@@ -271,6 +271,41 @@ class BackpressureTest {
     }
 
     @Test
+    void backlogOfAnOverrunKeepsNoOtherPartitionWaiting() {
+        flood(FIRST_WINDOW);
+        TestWrite other = new TestWrite(it.openAnother(1), ALL, MB).admit(it);
+        assertThat(other.hasProceeded).isFalse();
+        for (int i = 0; i < 20; i++)
+            writeDueIn(0, "job");
+        assertThat(other.hasProceeded).isTrue();
+    }
+
+    @Test
+    void overrunPartitionBorrowsAgainOnceItsBacklogIsCopied() {
+        for (int i = 0; i < 20; i++)
+            writeDueIn(0, "job");
+        TestWrite patient = write(1);
+        assertThat(patient.hasProceeded).isFalse();
+        followersReach(20);
+        it.passMs(5_000);
+        followersReach(21);
+        assertThat(flood(20)).filteredOn(each -> each.hasProceeded).hasSize(FIRST_WINDOW);
+    }
+
+    @Test
+    void writesThatOverrunLeaveTheReserveToLightWriters() {
+        for (int i = 0; i < 20; i++)
+            writeDueIn(0, "job");
+        followersReach(1);
+        for (int i = 0; i < 1_000; i++) {
+            TestWrite due = new TestWrite(it.partition, 0, 1_000);
+            due.deadlineMs = it.scheduler.clock().monotonicMs();
+            due.admit(it);
+        }
+        assertThat(new TestWrite(it.partition, 1, 1_000).admit(it).hasProceeded).isTrue();
+    }
+
+    @Test
     void overrunIsReportedUntilTheFollowersHaveEverything() {
         flood(FIRST_WINDOW);
         assertThat(view().hasOverrun()).isFalse();

@@ -13,6 +13,8 @@ import io.tidemark.broker.net.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -111,6 +113,23 @@ class HeldBackProduceTest {
         Waits.until("it is dropped", () -> broker.requestBytes() == 0);
         followerReaches(WINDOW);
         assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);
+    }
+
+    @Test
+    void writeWithoutAcksDoesNotWaitForTheFollowers() throws Exception {
+        long heldBeforeMs = heldMs();
+        try (RawClient client = broker.connect()) {
+            send(client, 0, 500_000);
+            Waits.until("it is appended", () -> broker.endOf("t", 0) > WINDOW);
+        }
+        assertThat(heldMs()).isEqualTo(heldBeforeMs);
+    }
+
+    private long heldMs() throws Exception {
+        CompletableFuture<List<Long>> held = new CompletableFuture<>();
+        broker.host.collect(shard -> List.of(shard.partitions().getFirst().backpressure().heldMs()),
+                held::complete);
+        return held.get(10, TimeUnit.SECONDS).getFirst();
     }
 
     @Test

@@ -116,7 +116,7 @@ public final class WriteGate {
                 || !isCommitting.getAsBoolean() || isExempt(write);
     }
 
-    /** Writers with acks=1 wait for followers that copy, but not for one that has stopped. */
+    /** Writers with acks 0 and 1 wait for followers that copy, but not for one that has stopped. */
     private boolean isExempt(IncomingWrite write) {
         return !write.awaitsReplication() && window.isStalled(shared.nowMs());
     }

@@ -2,7 +2,7 @@ package io.tidemark.broker.follow;
 
 /** The kinds of followers that get a connection of their own, so that no acknowledgement waits behind others' megabytes. */
 enum FetchLane {
-    /** Followers in the ISR. Their fetches have the configured sizes. */
+    /** Followers in the ISR. Their fetches begin small, since a burst arrives here before its topic counts as bulk. */
     LIGHT(0),
     /** Followers in the ISR of {@link BulkTopics}. Their fetches grow to fill the link. */
     BULK(1),
@@ -20,7 +20,7 @@ enum FetchLane {
         return this != CATCHING_UP;
     }
 
-    /** The relative size of its growing fetches. */
+    /** The relative size of its growing fetches, and of their memory. The light lane needs no part of that. */
     int weight() {
         return weight;
     }

@@ -94,7 +94,8 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
 
     /** Returns the settings for responses of at most this size. */
     FetchSettings limitedTo(int bytes) {
-        return splitOver(Math.max(1, Math.ceilDiv(maxBytes, bytes)));
+        return new FetchSettings(maxWaitMs, minBytes, Math.min(maxBytes, bytes), maxPartitionBytes,
+                maxBackoffMs, growth);
     }
 
     int maxBytesOf(FetchLane lane) {

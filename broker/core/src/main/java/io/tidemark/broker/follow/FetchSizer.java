@@ -9,8 +9,11 @@ import io.tidemark.common.port.Clock;
  * Owned by the shard.
  */
 final class FetchSizer {
-    /** The smallest growing fetch. Reading and writing it takes a shard about a millisecond. */
+    /** The smallest fetch of the bulk lane. Reading and writing it takes a shard about a millisecond. */
     static final int MIN_BYTES = 1 << 20;
+
+    /** The smallest fetch of the light lane, whose writers all wait until a response has arrived as a whole. */
+    static final int MIN_LIGHT_BYTES = MIN_BYTES / 2;
 
     private static final int ROUND_TRIPS_PER_FETCH = 4;
     private static final long MIN_FETCH_NANOS = 4_000_000;
@@ -52,7 +55,8 @@ final class FetchSizer {
      * @param memoryBytes the fetcher's part of the memory for growing fetches
      */
     FetchSettings next(long memoryBytes) {
-        FetchSettings next = lane == FetchLane.LIGHT ? settings : settings.grownTo(resize(memoryBytes));
+        FetchSettings next = lane == FetchLane.LIGHT ? settings.limitedTo(resize(Long.MAX_VALUE))
+                : settings.grownTo(resize(memoryBytes));
         if (isThroughputHigh() && roundTrip.recentNanos() < DISTANT_NANOS)
             next = next.forHighThroughput();
         receivedBytes = 0;
@@ -75,7 +79,7 @@ final class FetchSizer {
 
     private int resize(long memoryBytes) {
         long nowNanos = clock.monotonicNanos();
-        long targetNanos = lane.weight() * targetNanos(roundTrip.recentNanos());
+        long targetNanos = Math.max(1, lane.weight()) * targetNanos(roundTrip.recentNanos());
         double factor = receivedBytes < size / FULL_ONE_IN ? 1
                 : Math.clamp(targetNanos / (double) Math.max(1, nowNanos - sentNanos), 0.5, 2);
         sentNanos = nowNanos;
@@ -84,7 +88,8 @@ final class FetchSizer {
 
     /** Sets the size within the limits of the lane, and returns the bytes to ask for. */
     private int setSize(long bytes) {
-        long wanted = Math.max(bytes, (long) MIN_BYTES * lane.weight());
+        long wanted = Math.max(bytes,
+                lane == FetchLane.LIGHT ? MIN_LIGHT_BYTES : (long) MIN_BYTES * lane.weight());
         size = (int) Math.min(wanted, settings.maxBytesOf(lane));
         // Clients' largest batches have just under 1 MiB, and the part of a batch that ends a response is sent again.
         return size > MIN_BYTES ? size - size % MIN_BYTES : size;

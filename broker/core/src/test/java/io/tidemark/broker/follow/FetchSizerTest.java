@@ -40,6 +40,16 @@ class FetchSizerTest {
     }
 
     @Test
+    void lightFetchesGrowOnlyOnAFastLink() {
+        FetchSizer sizer = sizer(FetchLane.LIGHT);
+        assertThat(sizer.next(memoryBytes).maxBytes()).isEqualTo(FetchSizer.MIN_LIGHT_BYTES);
+        FetchSettings grown = copy(sizer, 30, 1_000);
+        assertThat(grown.maxBytes()).isEqualTo(10 * MIB);
+        assertThat(grown.maxPartitionBytes()).isEqualTo(MIB);
+        assertThat(copy(sizer, 30, 1).maxBytes()).isEqualTo(FetchSizer.MIN_LIGHT_BYTES);
+    }
+
+    @Test
     void followersThatCatchUpFetchTwiceAsMuch() {
         assertThat(copy(sizer(FetchLane.CATCHING_UP), 70, 300).maxBytes()).isEqualTo(20 * MIB);
     }
@@ -65,6 +75,8 @@ class FetchSizerTest {
                 "replica.fetch.response.max.bytes=4194304"), 70, 300);
         assertThat(grown.maxPartitionBytes()).isEqualTo(MIB);
         assertThat(grown.maxBytes()).isEqualTo(4 * MIB);
+        assertThat(copy(sizer(FetchLane.LIGHT, "replica.fetch.response.max.bytes=0"), 70, 300).maxBytes())
+                .isZero();
     }
 
     @Test

@@ -134,7 +134,7 @@ class LeaderFetcherTest {
     void followersThatCatchUpHaveSmallResponsesOverAnotherConnection() {
         isReachable = true;
         passMs(2_000);
-        assertThat(lastRequest().maxBytes()).isEqualTo(MAX_BYTES);
+        assertThat(lastRequest().maxBytes()).isEqualTo(FetchSizer.MIN_LIGHT_BYTES);
         SentRequest inSync = requests.getLast();
         assign(LEADER, BrokerIds.of(LEADER));
         passMs(1);

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
  * committing; then all writes proceed, and the partition refuses those that it cannot take before their append. A
- * write with a {@linkplain IncomingWrite#deadlineMs deadline} waits beyond it only for the disk.
+ * write with a {@linkplain IncomingWrite#deadlineMs deadline} waits beyond it only for the disk. One with acks=0 is also
+ * due while any follower keeps up: a change of leader would lose it here, but not in that follower's log.
  */
 public final class WriteGate {
     /** After releasing this many bytes, the shard serves its connections before it releases more. */
@@ -25,6 +26,7 @@ public final class WriteGate {
 
     private final SharedWindow shared;
     private final BooleanSupplier isCommitting;
+    private final BooleanSupplier isAnyKeepingUp;
     private final LongSupplier diskDelayMs;
     private final LongSupplier neededSpanMs;
     private final ReplicationWindow window;
@@ -41,11 +43,13 @@ public final class WriteGate {
     /**
      * @param isCommitting whether the replica leads, and its high watermark advances when its followers fetch
      * @param isAwaitingTransfers whether the followers that it waits for are busy copying, maybe other partitions
+     * @param isAnyKeepingUp whether a follower has most of the unreplicated records
      * @param diskDelayMs for how long the leader's own disk takes no more of this partition
      * @param neededSpanMs the shortest {@link WindowSpan} that suits its followers
      */
     public WriteGate(SharedWindow shared, BooleanSupplier isCommitting, BooleanSupplier isAwaitingTransfers,
-            LongSupplier diskDelayMs, LongSupplier neededSpanMs) {
+            BooleanSupplier isAnyKeepingUp, LongSupplier diskDelayMs, LongSupplier neededSpanMs) {
+        this.isAnyKeepingUp = isAnyKeepingUp;
         this.neededSpanMs = neededSpanMs;
         this.diskDelayMs = diskDelayMs;
         this.shared = shared;
@@ -93,7 +97,9 @@ public final class WriteGate {
     }
 
     private boolean isDue(IncomingWrite write) {
-        return write.deadlineMs() <= shared.nowMs() && diskDelayMs.getAsLong() == 0;
+        return (write.deadlineMs() <= shared.nowMs()
+                || (write.isUnacknowledged() && isAnyKeepingUp.getAsBoolean()))
+                && diskDelayMs.getAsLong() == 0;
     }
 
     private boolean hasLastingBacklog() {
@@ -178,6 +184,13 @@ public final class WriteGate {
         releaseSoon();
     }
 
+    /** Called for a follower's fetch that has not advanced the high watermark. */
+    public void followerFetched() {
+        IncomingWrite next = held.first();
+        if (next != null && next.isUnacknowledged())
+            releaseSoon();
+    }
+
     /** Called periodically, and when the ISR has changed. Releases the writes that wait for nothing. */
     public void recheck() {
         if (window.unreplicatedBytes() > 0)
@@ -219,14 +232,19 @@ public final class WriteGate {
         isReleaseScheduled = false;
         long bytes = 0;
         for (IncomingWrite next = held.first(); next != null && bytes < TURN_BYTES; next = held.first()) {
-            if (!isWithinRates())
+            boolean isWithinRates = isWithinRates();
+            if (isWithinRates && mayPass(next)) {
+                bytes += releaseFirst();
+            } else if (isDue(next)) {
+                bytes += next.bytes();
+                overrun(held.removeFirst(shared.nowMs()));
+            } else if (!isWithinRates) {
                 break;
-            if (!mayPass(next)) {
+            } else {
                 if (window.mayBorrow())
                     shared.await(this);
                 return;
             }
-            bytes += releaseFirst();
         }
         releaseSoon();
     }

@@ -134,6 +134,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return isr.isAwaitingTransfers();
     }
 
+    boolean isAnyKeepingUp() {
+        return isr.isAnyKeepingUp();
+    }
+
     boolean isAnyBehind() {
         return isr.isAnyBehind();
     }
@@ -332,7 +336,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         }
         long before = local.log().highWatermark();
-        advanceHighWatermark();
+        if (!advanceHighWatermark())
+            gate.followerFetched();
         isr.proposeJoin(reader.brokerId());
         deletes.check();
         return local.log().highWatermark() == before ? read

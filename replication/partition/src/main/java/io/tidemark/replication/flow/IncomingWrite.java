@@ -9,11 +9,6 @@ public interface IncomingWrite {
     /** Returns whether its response waits for the followers, as with acks=all. */
     boolean awaitsReplication();
 
-    /** Returns whether it has acks=0. Such a write is lost if the leader changes while it waits. */
-    default boolean isUnacknowledged() {
-        return false;
-    }
-
     /** Returns whether its client expects a response, but has disconnected. That client will send the batch again. */
     boolean isAbandoned();
 

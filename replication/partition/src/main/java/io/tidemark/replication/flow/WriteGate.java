@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
  * committing; then all writes proceed, and the partition refuses those that it cannot take before their append. A
- * write with a {@linkplain IncomingWrite#deadlineMs deadline} waits beyond it only for the disk. One with acks=0 is also
- * due while any follower keeps up: a change of leader would lose it here, but not in that follower's log.
+ * write with a {@linkplain IncomingWrite#deadlineMs deadline} waits beyond it only for the disk.
  */
 public final class WriteGate {
     /** After releasing this many bytes, the shard serves its connections before it releases more. */
@@ -26,7 +25,6 @@ public final class WriteGate {
 
     private final SharedWindow shared;
     private final BooleanSupplier isCommitting;
-    private final BooleanSupplier isAnyKeepingUp;
     private final LongSupplier diskDelayMs;
     private final LongSupplier neededSpanMs;
     private final ReplicationWindow window;
@@ -43,13 +41,11 @@ public final class WriteGate {
     /**
      * @param isCommitting whether the replica leads, and its high watermark advances when its followers fetch
      * @param isAwaitingTransfers whether the followers that it waits for are busy copying, maybe other partitions
-     * @param isAnyKeepingUp whether a follower has most of the unreplicated records
      * @param diskDelayMs for how long the leader's own disk takes no more of this partition
      * @param neededSpanMs the shortest {@link WindowSpan} that suits its followers
      */
     public WriteGate(SharedWindow shared, BooleanSupplier isCommitting, BooleanSupplier isAwaitingTransfers,
-            BooleanSupplier isAnyKeepingUp, LongSupplier diskDelayMs, LongSupplier neededSpanMs) {
-        this.isAnyKeepingUp = isAnyKeepingUp;
+            LongSupplier diskDelayMs, LongSupplier neededSpanMs) {
         this.neededSpanMs = neededSpanMs;
         this.diskDelayMs = diskDelayMs;
         this.shared = shared;
@@ -97,9 +93,7 @@ public final class WriteGate {
     }
 
     private boolean isDue(IncomingWrite write) {
-        return (write.deadlineMs() <= shared.nowMs()
-                || (write.isUnacknowledged() && isAnyKeepingUp.getAsBoolean()))
-                && diskDelayMs.getAsLong() == 0;
+        return write.deadlineMs() <= shared.nowMs() && diskDelayMs.getAsLong() == 0;
     }
 
     private boolean hasLastingBacklog() {
@@ -122,7 +116,7 @@ public final class WriteGate {
                 || !isCommitting.getAsBoolean() || isExempt(write);
     }
 
-    /** Writers with acks 0 and 1 wait for followers that copy, but not for one that has stopped. */
+    /** Writers with acks=1 wait for followers that copy, but not for one that has stopped. */
     private boolean isExempt(IncomingWrite write) {
         return !write.awaitsReplication() && window.isStalled(shared.nowMs());
     }
@@ -184,13 +178,6 @@ public final class WriteGate {
         releaseSoon();
     }
 
-    /** Called for a follower's fetch that has not advanced the high watermark. */
-    public void followerFetched() {
-        IncomingWrite next = held.first();
-        if (next != null && next.isUnacknowledged())
-            releaseSoon();
-    }
-
     /** Called periodically, and when the ISR has changed. Releases the writes that wait for nothing. */
     public void recheck() {
         if (window.unreplicatedBytes() > 0)
@@ -232,19 +219,14 @@ public final class WriteGate {
         isReleaseScheduled = false;
         long bytes = 0;
         for (IncomingWrite next = held.first(); next != null && bytes < TURN_BYTES; next = held.first()) {
-            boolean isWithinRates = isWithinRates();
-            if (isWithinRates && mayPass(next)) {
-                bytes += releaseFirst();
-            } else if (isDue(next)) {
-                bytes += next.bytes();
-                overrun(held.removeFirst(shared.nowMs()));
-            } else if (!isWithinRates) {
+            if (!isWithinRates())
                 break;
-            } else {
+            if (!mayPass(next)) {
                 if (window.mayBorrow())
                     shared.await(this);
                 return;
             }
+            bytes += releaseFirst();
         }
         releaseSoon();
     }

@@ -33,8 +33,6 @@ public final class IsrTracker {
     /** A follower grows its fetches until each takes four round trips. The rest is a margin. */
     private static final int ROUND_TRIPS_PER_SPAN = 6;
 
-    private static final int KEEPING_UP_ONE_IN = 4;
-
     private final IsrContext context;
     private final LocalReplica local;
     private final Listener listener;
@@ -124,18 +122,6 @@ public final class IsrTracker {
     public boolean isAnyBehind() {
         return registration.isr().size() <= followers.count()
                 || local.log().highWatermark() < local.log().logEndOffset();
-    }
-
-    /** Returns whether a member lacks at most a quarter of the records above the high watermark. */
-    public boolean isAnyKeepingUp() {
-        long end = local.log().logEndOffset();
-        long leastLacked = end - local.log().highWatermark();
-        long allowed = leastLacked / KEEPING_UP_ONE_IN;
-        for (int i = 0; i < followers.count(); i++) {
-            if (isMember(followers.get(i).brokerId()))
-                leastLacked = Math.min(leastLacked, end - followers.get(i).logEndOffset());
-        }
-        return leastLacked <= allowed;
     }
 
     /** Returns whether the high watermark waits for members, all of which receive large responses of any partitions. */

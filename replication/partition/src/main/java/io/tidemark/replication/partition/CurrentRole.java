@@ -56,7 +56,6 @@ final class CurrentRole implements LogJobs.Owner {
                 new WriteGate(context.isr().window(),
                         () -> role instanceof Leader leader && leader.isCommitting(),
                         () -> role instanceof Leader leader && leader.isAwaitingTransfers(),
-                        () -> role instanceof Leader leader && leader.isAnyKeepingUp(),
                         () -> role instanceof Leader ? local.appendDelayMs(local.diskShare(), true) : 0,
                         () -> role instanceof Leader leader ? leader.neededSpanMs() : 0));
         this.trimming = new LogTrimming(context.jobs(), local, fetches::wake, this::goOffline, this::flushed,

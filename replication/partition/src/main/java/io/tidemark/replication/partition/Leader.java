@@ -134,10 +134,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return isr.isAwaitingTransfers();
     }
 
-    boolean isAnyKeepingUp() {
-        return isr.isAnyKeepingUp();
-    }
-
     boolean isAnyBehind() {
         return isr.isAnyBehind();
     }
@@ -336,8 +332,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         }
         long before = local.log().highWatermark();
-        if (!advanceHighWatermark())
-            gate.followerFetched();
+        advanceHighWatermark();
         isr.proposeJoin(reader.brokerId());
         deletes.check();
         return local.log().highWatermark() == before ? read

@@ -306,22 +306,6 @@ class BackpressureTest {
     }
 
     @Test
-    void writesWithoutAcksWaitOnlyForTheFastestFollower() {
-        List<TestWrite> writes = Stream.generate(() -> write(0)).limit(40).toList();
-        assertThat(it.log.logEndOffset()).isEqualTo(FIRST_WINDOW);
-        it.followerFetches(2, FIRST_WINDOW / 2, 1);
-        assertThat(it.log.logEndOffset()).isEqualTo(FIRST_WINDOW);
-
-        for (int fetches = 0; fetches < 20; fetches++) {
-            long copied = it.log.logEndOffset();
-            it.followerFetches(2, copied, 1);
-            assertThat(it.log.logEndOffset()).isLessThanOrEqualTo(copied + 2 + copied / 3);
-        }
-        assertThat(writes).allMatch(each -> each.hasProceeded);
-        assertThat(it.log.highWatermark()).isZero();
-    }
-
-    @Test
     void overrunIsReportedUntilTheFollowersHaveEverything() {
         flood(FIRST_WINDOW);
         assertThat(view().hasOverrun()).isFalse();

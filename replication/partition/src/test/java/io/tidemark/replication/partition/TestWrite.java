@@ -42,11 +42,6 @@ final class TestWrite implements IncomingWrite {
     }
 
     @Override
-    public boolean isUnacknowledged() {
-        return acks == 0;
-    }
-
-    @Override
     public boolean isAbandoned() {
         return isAbandoned;
     }

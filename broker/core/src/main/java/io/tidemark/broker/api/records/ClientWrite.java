@@ -35,11 +35,6 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
     }
 
     @Override
-    public boolean isUnacknowledged() {
-        return request.body().acks() == 0;
-    }
-
-    @Override
     public long heldMs() {
         return append.heldMs();
     }

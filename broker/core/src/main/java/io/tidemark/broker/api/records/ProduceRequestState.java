@@ -109,13 +109,13 @@ final class ProduceRequestState {
         return heldMs;
     }
 
-    /** Limits the back-pressure on a request with acks 0 or 1. Called before its appends go to their shards. */
+    /**
+     * Limits the back-pressure on a request with acks 0 or 1. One with acks=0 is due at once: its client reports records
+     * as sent while they are still in its buffers, and loses them if it exits. Called before the appends go to their shards.
+     */
     void setDeadline(long nowMs) {
-        if (request.body().acks() == 0 && !FlushingProducers.include(connection().identity().software()))
-            deadlineMs = nowMs;
-        else
-            deadlineMs = WriteDeadlines.of(connection(), isOfOldProducer)
-                    .next(open.stream().map(PartitionAppend::openBatch).toList(), nowMs);
+        deadlineMs = request.body().acks() == 0 ? nowMs : WriteDeadlines.of(connection(), isOfOldProducer)
+                .next(open.stream().map(PartitionAppend::openBatch).toList(), nowMs);
     }
 
     /** As {@link IncomingWrite#deadlineMs}. */

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Decides until when a connection's writes with acks 0 or 1 may be held back for replication. Producers discard or repeat
+ * Decides until when a connection's writes with acks=1 may be held back for replication. Producers discard or repeat
  * what they could not send within their timeout, and Kafka never holds these writes back. So a request is due at the earlier
  * of two times: when a full buffer of the default size must move on, and when its oldest batch has waited for too long in
  * the client. The second covers buffers of any size, but relies on the records' timestamps. Owned by the connection's shard;

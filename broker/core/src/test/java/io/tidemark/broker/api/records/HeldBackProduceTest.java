@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
-import io.tidemark.replication.flow.BackpressureView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -31,8 +29,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test begins with a partition whose window is full, on a broker with memory for one write of each size. */
 class HeldBackProduceTest {
@@ -119,47 +115,26 @@ class HeldBackProduceTest {
         assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);
     }
 
-    private RawClient connectAs(String software) throws IOException {
-        RawClient client = broker.connect();
-        client.send(broker.frame(ApiKeys.API_VERSIONS, 3,
-                new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("2")));
-        client.receive();
-        return client;
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"unknown", "kafka-python"})
-    void writerWithoutAcksThatMayDiscardItsBufferDoesNotWait(String software) throws Exception {
-        long heldBeforeMs = view().heldMs();
-        try (RawClient client = connectAs(software)) {
+    @Test
+    void writeWithoutAcksDoesNotWaitForTheFollowers() throws Exception {
+        long heldBeforeMs = heldMs();
+        try (RawClient client = broker.connect()) {
             send(client, 0, 500_000);
             Waits.until("it is appended", () -> broker.endOf("t", 0) > WINDOW);
         }
-        assertThat(view().heldMs()).isEqualTo(heldBeforeMs);
+        assertThat(heldMs()).isEqualTo(heldBeforeMs);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"apache-kafka-java", "librdkafka", "confluent-kafka-python"})
-    void writerWithoutAcksThatFlushesDoesNotOverrunTheWindow(String software) throws Exception {
-        try (RawClient client = connectAs(software)) {
-            send(client, 0, 10_000);
-            Waits.until("it has arrived", () -> broker.requestBytes() > 0 || broker.endOf("t", 0) > WINDOW);
-            assertThat(view().hasOverrun()).isFalse();
-            followerReaches(WINDOW);
-            followerReaches(WINDOW + 1);
-        }
-    }
-
-    private BackpressureView view() throws Exception {
-        CompletableFuture<List<BackpressureView>> views = new CompletableFuture<>();
-        broker.host.collect(shard -> List.of(shard.partitions().getFirst().backpressure()),
-                views::complete);
-        return views.get(10, TimeUnit.SECONDS).getFirst();
+    private long heldMs() throws Exception {
+        CompletableFuture<List<Long>> held = new CompletableFuture<>();
+        broker.host.collect(shard -> List.of(shard.partitions().getFirst().backpressure().heldMs()),
+                held::complete);
+        return held.get(10, TimeUnit.SECONDS).getFirst();
     }
 
     @Test
     void writesWithoutAcksAreAppendedAlthoughTheirConnectionHasClosed() throws Exception {
-        try (RawClient client = connectAs("librdkafka")) {
+        try (RawClient client = broker.connect()) {
             for (int i = 0; i < 200; i++)
                 send(client, 0, 100);
         }

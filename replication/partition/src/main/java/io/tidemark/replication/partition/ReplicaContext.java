@@ -12,7 +12,7 @@ import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairPorts;
 import io.tidemark.replication.repair.RepairSource;
-import io.tidemark.replication.replica.CatchUpShares;
+import io.tidemark.replication.replica.DiskShares;
 import io.tidemark.replication.replica.JobContext;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.throttle.ReplicationThrottles;
@@ -43,7 +43,7 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
             ReplicationThrottles throttles) {
         this(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits, throttles,
                 new TurnWrites(shard), new IsrContext(shard, clock, limits, cluster, proposer),
-                new JobContext(shard, clock, io, limits, new CatchUpShares(clock)),
+                new JobContext(shard, clock, io, limits, new DiskShares(clock)),
                 new RepairPorts(shard, clock), new ShardTraffic(),
                 null);
     }

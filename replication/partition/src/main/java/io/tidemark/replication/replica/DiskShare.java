@@ -2,6 +2,7 @@ package io.tidemark.replication.replica;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.write.DirectoryWrites;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -17,10 +18,13 @@ public final class DiskShare {
 
     private final Clock clock;
     private final Supplier<DirectoryWrites> disk;
+    private final IntSupplier waitingReplicas;
     private double owedBytes;
     private long paidMs;
 
-    DiskShare(Clock clock, Supplier<DirectoryWrites> disk) {
+    /** @param waitingReplicas among how many the rate is divided while this one waits */
+    DiskShare(Clock clock, Supplier<DirectoryWrites> disk, IntSupplier waitingReplicas) {
+        this.waitingReplicas = waitingReplicas;
         this.clock = clock;
         this.disk = disk;
     }
@@ -51,6 +55,8 @@ public final class DiskShare {
         if (bytesPerMs == Double.POSITIVE_INFINITY) {
             owedBytes = 0;
         } else {
+            if (owedBytes > BURST_BYTES)
+                bytesPerMs /= waitingReplicas.getAsInt();
             long nowMs = clock.monotonicMs();
             owedBytes = owedBytes == 0 ? 0 : Math.max(0, owedBytes - bytesPerMs * (nowMs - paidMs));
             paidMs = nowMs;

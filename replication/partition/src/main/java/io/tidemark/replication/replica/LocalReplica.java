@@ -66,7 +66,7 @@ public final class LocalReplica {
         };
         this.log = log;
         this.directory = directory;
-        this.diskShare = new DiskShare(context.clock(), this::writes);
+        this.diskShare = context.diskShares().newShare(id, this::writes);
         this.deletions = new DeletionQueue(context);
         this.flushes = flushesOf(log);
         this.minInsyncReplicas = minInsyncReplicas;
@@ -207,7 +207,7 @@ public final class LocalReplica {
 
     /** Returns the share that it has with others while it follows and no writer waits for it. */
     public DiskShare catchUpShare() {
-        return context.catchUp().of(directory);
+        return context.diskShares().forCatchingUp(directory);
     }
 
     /** Returns which records the disk under its log has room for. */

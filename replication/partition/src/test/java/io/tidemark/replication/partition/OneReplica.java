@@ -185,8 +185,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     private Partition open(int number) {
-        TopicIdPartition id = new TopicIdPartition(TOPIC_ID, number, "t");
-        return new Partition(context, id, ORIGINAL_NAME, store.create(id.topicPartition(), TOPIC_ID),
+        return open(new TopicIdPartition(TOPIC_ID, number, "t"));
+    }
+
+    Partition open(TopicIdPartition id) {
+        return new Partition(context, id, ORIGINAL_NAME, store.create(id.topicPartition(), id.topicId()),
                 Objects.requireNonNull(store.directoryOf(id.topicPartition())), minInsync);
     }
 

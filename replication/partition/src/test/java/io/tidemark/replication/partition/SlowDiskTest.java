@@ -14,6 +14,9 @@ import io.tidemark.replication.request.ProduceRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,28 @@ class SlowDiskTest implements DirectoryWrites {
         bytesPerMs = Double.POSITIVE_INFINITY;
         it.passMs(DiskShare.MAX_DELAY_MS);
         assertThat(it.log.logEndOffset()).isEqualTo(14);
+    }
+
+    @Test
+    void waitingPartitionsOfATopicDivideOneRateUntilTheOthersHaveFinished() {
+        bytesPerMs = 1_000;
+        List<Partition> wide = IntStream.range(0, 10)
+                .mapToObj(each -> it.open(new TopicIdPartition(new Uuid(7, 7), each, "wide"))).toList();
+        for (Partition each : wide) {
+            it.run(() -> each.assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1), BrokerIds.of(1))));
+            for (int i = 0; i < 4; i++)
+                new TestWrite(each, 1, BATCH_BYTES).admit(it);
+        }
+        for (int i = 0; i < 40; i++) {
+            new TestWrite(wide.getFirst(), 1, BATCH_BYTES).admit(it);
+            new TestWrite(it.partition, 1, BATCH_BYTES).admit(it);
+        }
+        it.passMs(4_000);
+        assertThat(it.log.logEndOffset()).isBetween(20L, 21L);
+        assertThat(wide).allSatisfy(each -> assertThat(each.log().logEndOffset()).isBetween(2L, 3L));
+
+        it.passMs(14_000);
+        assertThat(wide.getFirst().log().logEndOffset()).isEqualTo(44);
     }
 
     @ParameterizedTest

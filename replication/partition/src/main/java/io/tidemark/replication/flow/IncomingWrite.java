@@ -9,6 +9,11 @@ public interface IncomingWrite {
     /** Returns whether its response waits for the followers, as with acks=all. */
     boolean awaitsReplication();
 
+    /** Returns whether it would be stored twice if it timed out after its append, as with acks=all without idempotence. */
+    default boolean risksDuplicate() {
+        return false;
+    }
+
     /** Returns whether its client expects a response, but has disconnected. That client will send the batch again. */
     boolean isAbandoned();
 

@@ -1,6 +1,7 @@
 package io.tidemark.replication.flow;
 
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes that a leader has appended above its high watermark, and how many that may be: as many as its followers
@@ -33,8 +34,8 @@ final class ReplicationWindow {
      */
     private long creditBytes;
 
-    /** Whether a write has passed at its deadline since the window last had room. */
-    private boolean wasOverrun;
+    /** Null unless a write has passed at its deadline since the window last had room. */
+    private @Nullable Overrun overrun;
 
     /** When the high watermark last advanced, or the log grew beyond it. */
     private long progressMs;
@@ -77,12 +78,18 @@ final class ReplicationWindow {
 
     /** Called before the append of a write that passes at its deadline. */
     void markOverrun() {
-        wasOverrun = true;
+        if (!isOverrun())
+            overrun = new Overrun(shared.nowMs());
     }
 
     /** Returns whether it is still overfull after a write has passed at its deadline. */
     boolean isOverrun() {
-        return wasOverrun && isOverfull();
+        return overrun != null && isOverfull();
+    }
+
+    /** Returns whether it is overrun by so much that a write with acks=all would probably time out behind the backlog. */
+    boolean isFarAhead() {
+        return overrun != null && isOverfull() && overrun.isTooSlowFor(unreplicatedBytes, shared.nowMs());
     }
 
     /** Returns whether replication has stopped, rather than being slow. */
@@ -124,7 +131,10 @@ final class ReplicationWindow {
         replicated.add(recentBytes, nowMs);
         shared.span().replicated(bytes, nowMs);
         shared.replicated(recentBytes, nowMs);
-        wasOverrun = isOverrun();
+        if (overrun != null && isOverfull())
+            overrun.replicated(bytes);
+        else
+            overrun = null;
         updateBorrowed(nowMs);
     }
 
@@ -145,7 +155,7 @@ final class ReplicationWindow {
         unreplicatedBytes = 0;
         creditBytes = 0;
         reserveBytes = 0;
-        wasOverrun = false;
+        overrun = null;
         updateBorrowed(shared.nowMs());
     }
 }

@@ -89,11 +89,16 @@ public final class WriteGate {
         if (write.awaitsReplication() && hasLastingBacklog())
             shared.span().markContended(nowMs);
         boolean mayOvertake = !write.awaitsReplication() || shared.span().isContended(nowMs);
-        return mayOvertake && isWithinRates() && window.tryTakeReserve(write.bytes());
+        return mayOvertake && !wouldTimeOut(write) && isWithinRates() && window.tryTakeReserve(write.bytes());
     }
 
     private boolean isDue(IncomingWrite write) {
         return write.deadlineMs() <= shared.nowMs() && diskDelayMs.getAsLong() == 0;
+    }
+
+    /** Such a write had better wait here, where it is dropped if its client gives up. */
+    private boolean wouldTimeOut(IncomingWrite write) {
+        return window.isFarAhead() && write.risksDuplicate();
     }
 
     private boolean hasLastingBacklog() {
@@ -112,7 +117,8 @@ public final class WriteGate {
     }
 
     private boolean mayPass(IncomingWrite write) {
-        return window.fits(write.bytes()) || (window.mayBorrow() && shared.isAvailable())
+        return (window.fits(write.bytes()) && !wouldTimeOut(write))
+                || (window.mayBorrow() && shared.isAvailable())
                 || !isCommitting.getAsBoolean() || isExempt(write);
     }
 
@@ -189,7 +195,7 @@ public final class WriteGate {
             boolean isStalled = window.isStalled(shared.nowMs()) && isWithinRates();
             held.removeAll(each -> each.isAbandoned() || (isStalled && !each.awaitsReplication()),
                     shared.nowMs()).forEach(WriteGate::finish);
-            if (hasLastingBacklog() && isWithinRates())
+            if (hasLastingBacklog() && isWithinRates() && !window.isFarAhead())
                 releaseLightWriters();
             releaseSoon();
         });

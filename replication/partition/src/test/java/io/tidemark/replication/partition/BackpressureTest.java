@@ -306,6 +306,30 @@ class BackpressureTest {
     }
 
     @Test
+    void writeThatWouldTimeOutBehindAnOverrunAndBeStoredTwiceWaitsBeforeItsAppend() {
+        for (int i = 0; i < 70; i++)
+            writeDueIn(0, "job");
+        copySlowly(1, 2);
+        TestWrite idempotent = new TestWrite(it.partition, ALL, 100).admit(it);
+        assertThat(idempotent.hasProceeded).isTrue();
+        TestWrite repeated = new TestWrite(it.partition, ALL, 100);
+        repeated.results.isDuplicatedByRetry = true;
+        repeated.admit(it);
+        copySlowly(3, 17);
+        assertThat(repeated.hasProceeded).isFalse();
+        copySlowly(18, 22);
+        assertThat(repeated.hasProceeded).isTrue();
+    }
+
+    /** At this rate, 50 batches take the longest time that a write may wait behind. */
+    private void copySlowly(int firstOffset, int lastOffset) {
+        for (int offset = firstOffset; offset <= lastOffset; offset++) {
+            it.passMs(400);
+            followersReach(offset);
+        }
+    }
+
+    @Test
     void overrunIsReportedUntilTheFollowersHaveEverything() {
         flood(FIRST_WINDOW);
         assertThat(view().hasOverrun()).isFalse();

@@ -42,6 +42,11 @@ final class TestWrite implements IncomingWrite {
     }
 
     @Override
+    public boolean risksDuplicate() {
+        return results.isDuplicatedByRetry;
+    }
+
+    @Override
     public boolean isAbandoned() {
         return isAbandoned;
     }

@@ -35,6 +35,11 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
     }
 
     @Override
+    public boolean risksDuplicate() {
+        return ProduceApi.risksDuplicate(append, request.body());
+    }
+
+    @Override
     public long heldMs() {
         return append.heldMs();
     }

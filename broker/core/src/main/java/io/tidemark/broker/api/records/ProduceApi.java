@@ -131,7 +131,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     }
 
     /** Returns whether the batch waits for replication after its append, and a retry of it would not be recognized. */
-    private static boolean risksDuplicate(PartitionAppend append, ProduceRequestData body) {
+    static boolean risksDuplicate(PartitionAppend append, ProduceRequestData body) {
         return body.acks() == ProduceRequest.ALL && BatchFrame.producerId(append.openBatch()) < 0;
     }
 

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /**
  * Keeps a replica's appends to the rate that its disk allows each partition. It pays for an append afterwards, so a replica
- * that writes less than that rate never waits. Owned by the shard.
+ * that writes less than its part never waits. Owned by the shard.
  */
 public final class DiskShare {
     /** What a replica may owe without waiting. */

@@ -2,7 +2,6 @@ package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.admin.health.ObservedQuorum.Member;
-import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,28 +51,23 @@ final class BrokerFindings {
             List<PartitionHealth> partitions) {
         Set<Integer> ids = absent.stream().map(BrokerState::id)
                 .collect(Collectors.toCollection(TreeSet::new));
-        List<PartitionHealth> affected = partitions.stream()
-                .filter(each -> each.condition() != PartitionCondition.IN_SYNC)
-                .filter(each -> each.partition().replicas().stream().anyMatch(ids::contains))
-                .sorted(Comparator.comparing(PartitionHealth::condition)).toList();
-        Severity severity = affected.stream().map(each -> each.condition().severity())
-                .min(Comparator.naturalOrder()).filter(each -> each == Severity.OUTAGE)
-                .orElse(Severity.DEGRADED);
+        AffectedPartitions affected = AffectedPartitions.of(partitions,
+                each -> each.partition().replicas().stream().anyMatch(ids::contains));
         Long sinceMs = absent.stream().map(BrokerState::sinceMs).filter(Objects::nonNull)
                 .max(Comparator.naturalOrder()).orElse(null);
         Subject subject = ids.size() == 1 ? Subject.broker(ids.iterator().next()) : Subject.CLUSTER;
         List<String> effects = new ArrayList<>();
         if (!affected.isEmpty())
-            effects.add(effect(affected));
+            effects.add(affected.effect());
         if (condition == BrokerCondition.DOWN || condition == BrokerCondition.STOPPED)
             effects.addAll(lostVotes(ids));
         String remedy = remedy(absent);
         if (condition == BrokerCondition.STOPPED && affected.isEmpty())
             remedy += " If a broker is drained and gone for good, run 'tidemark brokers unregister "
                     + (ids.size() == 1 ? ids.iterator().next() : "ID") + "'.";
-        return new HealthFinding(code(condition), severity, subject, sinceMs, problem(absent),
+        return new HealthFinding(code(condition), affected.severity(), subject, sinceMs, problem(absent),
                 String.join(" ", effects), remedy).about(List.copyOf(ids))
-                .affecting(PartitionNames.of(affected.stream().map(PartitionHealth::partition).toList()));
+                .affecting(affected.names());
     }
 
     private static String code(BrokerCondition condition) {
@@ -94,21 +88,6 @@ final class BrokerFindings {
                 + (absent.size() > PartitionNames.MAX_EXAMPLES
                         ? " The same holds for " + (absent.size() - PartitionNames.MAX_EXAMPLES) + " more."
                         : "");
-    }
-
-    /** Counts the partitions by condition, the worst first. */
-    private static String effect(List<PartitionHealth> affected) {
-        Map<PartitionCondition, Long> counts = affected.stream().collect(Collectors.groupingBy(
-                PartitionHealth::condition, () -> new EnumMap<>(PartitionCondition.class),
-                Collectors.counting()));
-        String names = PartitionNames.of(affected.stream().map(PartitionHealth::partition).toList())
-                .counted("partition");
-        if (counts.size() == 1)
-            return "This leaves " + names + " " + affected.getFirst().condition().words() + ".";
-        String parts = counts.entrySet().stream()
-                .map(each -> ConsoleText.number(each.getValue()) + " " + each.getKey().words())
-                .collect(Collectors.joining(", "));
-        return "This affects " + names + ": " + parts + ".";
     }
 
     /** What the loss of these nodes means for the quorum, if they are controllers, too. */

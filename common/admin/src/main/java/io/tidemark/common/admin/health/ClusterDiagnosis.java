@@ -44,7 +44,7 @@ public final class ClusterDiagnosis {
     public List<HealthFinding> findings() {
         List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster, brokers));
         findings.addAll(QuorumFindings.unconfirmedRecovery(cluster));
-        findings.addAll(LatencyFindings.of(cluster, brokers));
+        findings.addAll(LatencyFindings.of(cluster, brokers, partitions));
         findings.addAll(new BrokerFindings(cluster, brokers).of(partitions));
         findings.addAll(DiskFindings.of(cluster));
         findings.addAll(MemoryFindings.of(cluster));

@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
+import io.tidemark.common.admin.health.ReplicaCause.OnStalledDisk;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.SlowDisk;
@@ -8,40 +9,61 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Judges disks that hang or are slow, of brokers and of controllers. */
 final class LatencyFindings {
+    static final String STALL_REMEDY = "Check the volume and the kernel's log. "
+            + "The node recovers by itself when the disk responds.";
+
     private LatencyFindings() {}
 
-    static List<HealthFinding> of(ObservedCluster cluster, BrokerStates brokers) {
+    /** A stalled disk's finding counts those of the given partitions that miss a replica because of it. */
+    static List<HealthFinding> of(ObservedCluster cluster, BrokerStates brokers,
+            List<PartitionHealth> partitions) {
         boolean hasMajority = !(cluster.quorum() instanceof Led led)
                 || QuorumFindings.spare(cluster, led, brokers) >= 0;
-        return cluster.slowDisks().stream()
-                .map(each -> (each.getStalled() ? stalled(each, hasMajority) : slow(each))
-                        .about(each.getMetadataLog() ? List.of() : List.of(each.getNodeId())))
-                .toList();
+        return cluster.slowDisks().stream().map(each -> {
+            if (each.getMetadataLog())
+                return each.getStalled() ? stalledMetadataLog(each, hasMajority) : slow(each);
+            return (each.getStalled() ? stalledLogDirectory(each, partitions) : slow(each))
+                    .about(List.of(each.getNodeId()));
+        }).toList();
     }
 
     /** Only those about the brokers with replicas of the partitions that were read. */
     static List<HealthFinding> ofPartitions(ObservedCluster cluster, BrokerStates brokers) {
         Set<Integer> replicas = cluster.partitions().stream().flatMap(each -> each.replicas().stream())
                 .collect(Collectors.toSet());
-        return of(cluster, brokers).stream().filter(each -> !Collections.disjoint(each.brokers(), replicas))
+        return of(cluster, brokers, List.of()).stream()
+                .filter(each -> !Collections.disjoint(each.brokers(), replicas))
                 .toList();
     }
 
-    private static HealthFinding stalled(SlowDisk disk, boolean hasMajority) {
-        String ofController = hasMajority
-                ? "It cannot store metadata, so it does not count towards the majority."
-                : "Too few controllers can store metadata: no leader can be replaced and nothing can be changed.";
-        return new HealthFinding("diskStalled",
-                disk.getMetadataLog() && !hasMajority ? Severity.OUTAGE : Severity.DEGRADED, subject(disk),
-                disk.getDurationMs(),
+    private static HealthFinding stalledMetadataLog(SlowDisk disk, boolean hasMajority) {
+        return hasMajority
+                ? stalled(disk, Severity.DEGRADED,
+                        "It cannot store metadata, so it does not count towards the majority.")
+                : stalled(disk, Severity.OUTAGE,
+                        "Too few controllers can store metadata: no leader can be replaced and nothing can be changed.");
+    }
+
+    private static HealthFinding stalledLogDirectory(SlowDisk disk, List<PartitionHealth> partitions) {
+        AffectedPartitions affected = AffectedPartitions.of(partitions,
+                each -> Stream.concat(each.lastInSync().stream(), each.outOfSync().stream())
+                        .anyMatch(cause -> cause instanceof OnStalledDisk(int brokerId, String path, _)
+                                && brokerId == disk.getNodeId() && path.equals(disk.getDirectory())));
+        return stalled(disk, affected.severity(),
+                "Its replicas there wait, and the broker may stop answering."
+                        + (affected.isEmpty() ? "" : " " + affected.effect()))
+                .affecting(affected.names());
+    }
+
+    private static HealthFinding stalled(SlowDisk disk, Severity severity, String cause) {
+        return new HealthFinding("diskStalled", severity, subject(disk), disk.getDurationMs(),
                 "%s does not respond: one %s has been pending for %s.".formatted(name(disk), operation(disk),
                         Wording.duration(disk.getDurationMs())),
-                disk.getMetadataLog() ? ofController
-                        : "Its replicas there wait, and the broker may stop answering.",
-                "Check the volume and the kernel's log. The node recovers by itself when the disk responds.");
+                cause, STALL_REMEDY);
     }
 
     private static HealthFinding slow(SlowDisk disk) {

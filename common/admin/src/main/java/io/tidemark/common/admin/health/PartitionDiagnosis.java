@@ -3,9 +3,11 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.admin.health.ReplicaCause.Behind;
 import io.tidemark.common.admin.health.ReplicaCause.InFailedDirectory;
 import io.tidemark.common.admin.health.ReplicaCause.OnFullDisk;
+import io.tidemark.common.admin.health.ReplicaCause.OnStalledDisk;
 import io.tidemark.common.admin.health.ReplicaCause.OnUnavailableBroker;
 import io.tidemark.common.status.LogDirectoryDisk;
 import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.status.TroubledPartition;
 import java.util.HashMap;
 import java.util.List;
@@ -22,10 +24,13 @@ final class PartitionDiagnosis {
     private final Map<TopicPartition, Long> leaderless = new HashMap<>();
     private final Map<ReplicaKey, OutOfSyncReplica> outOfSync = new HashMap<>();
     private final Map<Integer, ObservedNode> nodes = new HashMap<>();
+    private final List<SlowDisk> stalledDisks;
 
     PartitionDiagnosis(ObservedCluster cluster, BrokerStates brokers) {
         this.cluster = cluster;
         this.brokers = brokers;
+        this.stalledDisks = cluster.slowDisks().stream()
+                .filter(each -> each.getStalled() && !each.getMetadataLog()).toList();
         for (ObservedNode node : cluster.nodes()) {
             nodes.put(node.id(), node);
             node.reported().getTroubledPartitionsList().forEach(this::remember);
@@ -97,11 +102,26 @@ final class PartitionDiagnosis {
         String failedDirectory = failedDirectory(partition, id);
         if (failedDirectory != null)
             return new InFailedDirectory(id, failedDirectory, sinceMs);
+        String stalledDisk = stalledDisk(partition, id);
+        if (stalledDisk != null)
+            return new OnStalledDisk(id, stalledDisk, sinceMs);
         Behind behind = new Behind(id, sinceMs,
                 known != null && known.hasLagRecords() ? (Long) known.getLagRecords() : null,
                 known != null && known.hasLastFetchMs() ? (Long) known.getLastFetchMs() : null);
         String fullDisk = behind.isFetching() ? null : fullDisk(partition, id);
         return fullDisk == null ? behind : new OnFullDisk(id, fullDisk, sinceMs);
+    }
+
+    /** A stalled log directory of a broker, unless the replica is known to be in another one; otherwise null. */
+    private @Nullable String stalledDisk(ObservedPartition partition, int brokerId) {
+        ObservedNode node = nodes.get(brokerId);
+        if (node == null)
+            return null;
+        TopicPartition name = new TopicPartition(partition.topic(), partition.partition());
+        return stalledDisks.stream().filter(each -> each.getNodeId() == brokerId).map(SlowDisk::getDirectory)
+                .filter(stalled -> node.directories().stream()
+                        .noneMatch(each -> !each.path().equals(stalled) && each.replicas().contains(name)))
+                .findFirst().orElse(null);
     }
 
     /** The log directory with the replica, if its disk is full; otherwise null. */

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.admin.health.ReplicaCause.Behind;
 import io.tidemark.common.admin.health.ReplicaCause.InFailedDirectory;
 import io.tidemark.common.admin.health.ReplicaCause.OnFullDisk;
+import io.tidemark.common.admin.health.ReplicaCause.OnStalledDisk;
 import io.tidemark.common.admin.health.ReplicaCause.OnUnavailableBroker;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
@@ -125,6 +126,7 @@ final class PartitionFindings {
         return only + switch (lastInSync) {
             case OnUnavailableBroker(BrokerState broker, _) -> broker.clause() + ".";
             case InFailedDirectory(_, String path, _) -> "its log directory " + path + " has failed.";
+            case OnStalledDisk(_, String path, _) -> "its disk with " + path + " does not respond.";
             case OnFullDisk _ -> electable;
             case Behind _ -> electable;
         };
@@ -152,6 +154,8 @@ final class PartitionFindings {
                 "the log directory " + path + " of broker " + id + " has failed.";
             case OnFullDisk(int id, String path, _) ->
                 "the disk of broker " + id + " with " + path + " is full.";
+            case OnStalledDisk(int id, String path, _) ->
+                "the disk of broker " + id + " with " + path + " does not respond.";
             case Behind behind -> behind(behind);
         };
     }
@@ -196,6 +200,7 @@ final class PartitionFindings {
                 "Repair the disk of " + path + " and restart broker "
                         + id + ", or remove the directory from its log.dirs and restart it.";
             case OnFullDisk _ -> DiskFindings.REMEDY + " It joins again by itself when there is room.";
+            case OnStalledDisk _ -> LatencyFindings.STALL_REMEDY;
             case Behind behind -> behind.isFetching()
                     ? "It joins again by itself when it has caught up; a replication throttle or a slow disk delays it."
                     : "Check the network from broker " + behind.brokerId()

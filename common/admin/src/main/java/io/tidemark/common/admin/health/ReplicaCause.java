@@ -29,6 +29,9 @@ sealed interface ReplicaCause {
     /** The broker serves, but has stopped to copy: the disk with the replica is full. */
     record OnFullDisk(int brokerId, String path, @Nullable Long sinceMs) implements ReplicaCause {}
 
+    /** The broker answers, but cannot copy: the disk with the replica does not respond. */
+    record OnStalledDisk(int brokerId, String path, @Nullable Long sinceMs) implements ReplicaCause {}
+
     /**
      * The broker serves, and the replica is behind its leader.
      *

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.status.SlowDisk;
 import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class LatencyFindingsTest {
@@ -62,6 +64,41 @@ class LatencyFindingsTest {
                 .asString().contains("orders-0", "waits for its disk", "Check the volumes of broker 3")
                 .doesNotContain("two seconds");
         assertThat(cluster.findings()).extracting(HealthFinding::severity).contains(Severity.OUTAGE);
+    }
+
+    @Test
+    void theStalledDiskOfABrokerThatAnswersExplainsWhyItsReplicasAreOutOfSync() {
+        report(3, 3).setStalled(true);
+        cluster.topic("orders", 2, 1, 1, 2);
+
+        assertThat(cluster.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.code()).isEqualTo("diskStalled");
+            assertThat(finding.cause()).contains("This leaves 2 partitions (orders-0 and orders-1)");
+            assertThat(finding.partitions().count()).isEqualTo(2);
+        });
+        assertThat(ClusterDiagnosis.of(cluster.build()).partitionFindings().getFirst().text())
+                .contains("the disk of broker 3 with /data does not respond").doesNotContain("network");
+    }
+
+    @Test
+    void aStalledDiskThatLeavesTooFewReplicasInSyncIsAnOutage() {
+        report(2, 2).setStalled(true);
+        report(3, 3).setStalled(true);
+
+        assertThat(cluster.topic("orders", 1, 1, 1).findings()).hasSize(2).allSatisfy(finding -> {
+            assertThat(finding.code()).isEqualTo("diskStalled");
+            assertThat(finding.severity()).isEqualTo(Severity.OUTAGE);
+        });
+    }
+
+    @Test
+    void aStalledDiskDoesNotExplainAReplicaOnAnotherDisk() {
+        report(3, 3).setStalled(true);
+        cluster.topic("orders", 1, 1, 1, 2).directory(3,
+                new ObservedDirectory("/other", 100, 60, null, Set.of(new TopicPartition("orders", 0))));
+
+        assertThat(cluster.findings()).extracting(HealthFinding::code)
+                .containsExactly("diskStalled", "atMinIsr");
     }
 
     @Test

@@ -16,7 +16,7 @@ class BackpressureMetricsTest {
     private static ReplicaReading replica(String topic, int partition, int heldWrites, long heldMs) {
         return new ReplicaReading(new TopicIdPartition(new Uuid(1, 1), partition, topic), true, false, true,
                 3, 3, 2,
-                0, 1, 0, 0, 0, 0,
+                0, 1, 0, 0, 0, 0, -1,
                 new BackpressureView(10, heldWrites, heldMs, heldWrites > 0, "", false, false));
     }
 

@@ -3,9 +3,9 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.metrics.ReplicaReading;
 import io.tidemark.common.metrics.ValuesUnavailableException;
 import io.tidemark.common.port.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +39,7 @@ final class BacklogDrain {
 
     private final Clock clock;
     private final Replicas replicas;
+    private final Map<TopicIdPartition, ReplicaReading> atStart = new HashMap<>();
 
     BacklogDrain(Clock clock, Replicas replicas) {
         this.clock = clock;
@@ -59,12 +60,11 @@ final class BacklogDrain {
         }
     }
 
-    /** Returns the replicas whose followers are still behind. */
+    /** Returns the replicas whose next leader would still lack records. */
     private List<ReplicaReading> drain() throws InterruptedException {
         List<ReplicaReading> behind = replicas.readAfter(0).stream().filter(BacklogDrain::hasBacklog)
                 .toList();
-        Map<TopicIdPartition, Long> endOffsets = behind.stream()
-                .collect(Collectors.toMap(ReplicaReading::id, ReplicaReading::endOffset, Math::max));
+        behind.forEach(each -> atStart.put(each.id(), each));
         long startMs = clock.monotonicMs();
         long progressMs = startMs;
         long nextReportMs = startMs + FIRST_REPORT_MS;
@@ -72,7 +72,7 @@ final class BacklogDrain {
         while (behind.stream().anyMatch(BacklogDrain::canAdvance)) {
             long nowMs = clock.monotonicMs();
             long records = behind.stream().filter(BacklogDrain::canAdvance)
-                    .mapToLong(each -> each.endOffset() - each.highWatermark()).sum();
+                    .mapToLong(each -> each.endOffset() - copiedOffset(each)).sum();
             if (records < leastRecords) {
                 leastRecords = records;
                 progressMs = nowMs;
@@ -80,16 +80,47 @@ final class BacklogDrain {
             if (nowMs - progressMs >= NO_PROGRESS_MS || nowMs - startMs >= TIMEOUT_MS)
                 break;
             if (nowMs >= nextReportMs) {
-                LOG.info("Waiting for the followers to copy about {} bytes of {} partitions before stopping",
-                        bytesOf(behind), behind.size());
+                report(behind);
                 nextReportMs = nowMs + REPORT_INTERVAL_MS;
             }
-            behind = replicas.readAfter(POLL_MS).stream()
-                    .filter(each -> hasBacklog(each)
-                            && each.highWatermark() < endOffsets.getOrDefault(each.id(), Long.MIN_VALUE))
-                    .toList();
+            behind = replicas.readAfter(POLL_MS).stream().filter(this::isAwaited).toList();
         }
-        return behind;
+        return behind.stream().filter(each -> hasBacklog(each) && each.highWatermark() < targetOffset(each))
+                .toList();
+    }
+
+    private void report(List<ReplicaReading> behind) {
+        if (behind.stream().anyMatch(this::hasLostReserve))
+            LOG.info(
+                    "Waiting for followers that have left the ISR to catch up in {} partitions before stopping",
+                    behind.stream().filter(this::hasLostReserve).count());
+        else
+            LOG.info("Waiting for the followers to copy about {} bytes of {} partitions before stopping",
+                    bytesOf(behind), behind.size());
+    }
+
+    private boolean isAwaited(ReplicaReading replica) {
+        return (hasBacklog(replica) || hasLostReserve(replica))
+                && copiedOffset(replica) < targetOffset(replica);
+    }
+
+    /** Records that are written during the wait do not prolong it. */
+    private long targetOffset(ReplicaReading replica) {
+        ReplicaReading first = atStart.get(replica.id());
+        return first == null ? Long.MIN_VALUE : first.endOffset();
+    }
+
+    /** The offset up to which the followers that the partition needs after the stop have copied. */
+    private long copiedOffset(ReplicaReading replica) {
+        return hasLostReserve(replica) ? Math.min(replica.highWatermark(), replica.outOfSyncOffset())
+                : replica.highWatermark();
+    }
+
+    /** Returns whether a follower has left the ISR during the wait, without which the stop would halt writes with acks=all. */
+    private boolean hasLostReserve(ReplicaReading replica) {
+        ReplicaReading first = atStart.get(replica.id());
+        return first != null && first.isr() > replica.isr() && replica.isLeader() && !replica.isOffline()
+                && replica.isr() == replica.minIsr() && replica.outOfSyncOffset() >= 0;
     }
 
     /** The successor is a member of the ISR or, if that is too small, a replica that has remained eligible. */

@@ -2,7 +2,6 @@ package io.tidemark.replication.replica;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.write.DirectoryWrites;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -16,28 +15,40 @@ public final class DiskShare {
     /** The rate changes, so a replica that waits asks again after this time at the latest. */
     public static final long MAX_DELAY_MS = 50;
 
+    /** Divides a rate among the replicas that wait. */
+    @FunctionalInterface
+    interface Competitors {
+        /** Records that the replica waits, and returns by how much its rate is divided. */
+        double divisor(boolean isFollower);
+    }
+
     private final Clock clock;
     private final Supplier<DirectoryWrites> disk;
-    private final IntSupplier waitingReplicas;
+    private final Competitors competitors;
+    private boolean isFollower;
     private double owedBytes;
     private long paidMs;
 
-    /** @param waitingReplicas among how many the rate is divided while this one waits */
-    DiskShare(Clock clock, Supplier<DirectoryWrites> disk, IntSupplier waitingReplicas) {
-        this.waitingReplicas = waitingReplicas;
+    DiskShare(Clock clock, Supplier<DirectoryWrites> disk, Competitors competitors) {
+        this.competitors = competitors;
         this.clock = clock;
         this.disk = disk;
     }
 
     /** Counts the bytes that a leader has appended. */
     public void appended(int bytes) {
-        if (pay() != Double.POSITIVE_INFINITY)
-            owedBytes += bytes;
+        owe(bytes, false);
     }
 
     /** Counts the bytes that a follower has appended. It gets twice a leader's rate, so that it can catch up. */
     public void copied(int bytes) {
-        appended(bytes / 2);
+        owe(bytes / 2, true);
+    }
+
+    private void owe(int bytes, boolean asFollower) {
+        isFollower = asFollower;
+        if (pay() != Double.POSITIVE_INFINITY)
+            owedBytes += bytes;
     }
 
     /** Returns how long the replica is to wait before it asks again; 0 if it may append. */
@@ -56,7 +67,7 @@ public final class DiskShare {
             owedBytes = 0;
         } else {
             if (owedBytes > BURST_BYTES)
-                bytesPerMs /= waitingReplicas.getAsInt();
+                bytesPerMs /= competitors.divisor(isFollower);
             long nowMs = clock.monotonicMs();
             owedBytes = owedBytes == 0 ? 0 : Math.max(0, owedBytes - bytesPerMs * (nowMs - paidMs));
             paidMs = nowMs;

@@ -150,6 +150,30 @@ class SlowDiskTest implements DirectoryWrites {
         assertThat(broker.call(other.fetching()::throttledMs) > 0).isEqualTo(isDelayedByTheOther);
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, 1", "40, 10"})
+    void waitingFollowersOfManyTopicsDivideAFewRates(int topics, int slowdown) {
+        bytesPerMs = 1_000;
+        List<ReplicaFetching> followers = IntStream.range(0, topics).mapToObj(this::followTopic).toList();
+        for (ReplicaFetching each : followers) {
+            it.run(() -> each.fetched(Objects.requireNonNull(each.nextFetch()),
+                    new LeaderResponse(Errors.NONE, 1, 0, null, Batches.of(0, new byte[BATCH_BYTES]))));
+        }
+
+        int waitedMs = 0;
+        for (; it
+                .call(() -> followers.stream().mapToLong(ReplicaFetching::throttledMs).sum()) > 0; waitedMs++)
+            it.passMs(1);
+        assertThat(waitedMs).isBetween(33 * slowdown, 37 * slowdown);
+    }
+
+    private ReplicaFetching followTopic(int number) {
+        Partition replica = it.open(new TopicIdPartition(new Uuid(7, number), 0, "topic" + number));
+        it.run(() -> replica
+                .assign(new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2), BrokerIds.of(1, 2))));
+        return replica.fetching();
+    }
+
     @Test
     void atTheLimitAWriteWaitsUntilAnotherReplicaLeads() {
         bytesPerMs = 0;

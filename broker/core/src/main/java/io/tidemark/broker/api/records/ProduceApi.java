@@ -86,13 +86,23 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
 
     @Override
     public void handle(ApiRequest<ProduceRequestData> request, Responder<ProduceResponseData> responder) {
+        ConnectionPace pace = ConnectionPace.find(request.connection());
+        if (pace != null && pace.isAhead())
+            pace.await(request.connection().hold(responder,
+                    (Long pacedMs) -> handle(request, responder, pacedMs))::accept);
+        else
+            handle(request, responder, 0);
+    }
+
+    private void handle(ApiRequest<ProduceRequestData> request, Responder<ProduceResponseData> responder,
+            long pacedMs) {
         if (ClientWrite.isAbandoned(request)) {
             responder.respondNothing();
             return;
         }
         if (request.body().transactionalId() != null)
             BrokerRetention.markTransactional(request.connection());
-        ProduceRequestState state = new ProduceRequestState(request, images, responder);
+        ProduceRequestState state = new ProduceRequestState(request, images, responder, pacedMs);
         if (state.openAppends().isEmpty()) {
             state.respond();
             return;
@@ -230,6 +240,9 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         append.countIn(partition.traffic());
+        if (partition.isLeader())
+            ConnectionPace.count(append.connection(), clock, partition.disk(),
+                    append.openBatch().remaining());
         if (risksDuplicate(append, body)) {
             append.markAsDuplicatedByRetry();
             append.connection().setFollowerRoundTripMs(partition.followerRoundTripMs());

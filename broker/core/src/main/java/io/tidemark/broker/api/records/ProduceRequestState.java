@@ -70,15 +70,16 @@ final class ProduceRequestState {
 
     /**
      * @param images read again for the current leader, when a partition reports that this broker is not the leader
+     * @param pacedMs how long the request has waited for its {@link ConnectionPace}
      */
     ProduceRequestState(ApiRequest<ProduceRequestData> request, MetadataCache images,
-            Responder<ProduceResponseData> responder) {
+            Responder<ProduceResponseData> responder, long pacedMs) {
         this.request = request;
         this.images = images;
         this.responder = responder;
         lacksTransactionalId = lacksTransactionalId(request.body());
         isOfOldProducer = OldProducers.haveSent(request);
-        heldMs = request.connection().heldMs();
+        heldMs = request.connection().heldMs() + pacedMs;
         ClusterImage image = images.get();
         for (TopicProduceData topic : request.body().topicData()) {
             List<PartitionAppend> writes = new ArrayList<>(topic.partitionData().size());

@@ -3,6 +3,7 @@ package io.tidemark.broker.follow;
 import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FetchPosition;
@@ -56,6 +57,7 @@ final class FollowedPartitions {
     private final LeaderFetcher.Owner owner;
     private final FollowerFetchSession session;
     private final FetchPipeline pipeline;
+    private final ConnectionPace pace;
     private final Runnable onChange;
     private final Map<PartitionKey, Followed> followed = new LinkedHashMap<>();
     private final Set<PartitionKey> ready = new LinkedHashSet<>();
@@ -70,13 +72,14 @@ final class FollowedPartitions {
 
     /** @param onChange runs when there may be something to send */
     FollowedPartitions(ShardFetchers.Context context, int leader, FetchLane lane, LeaderFetcher.Owner owner,
-            FollowerFetchSession session, FetchPipeline pipeline, Runnable onChange) {
+            FollowerFetchSession session, FetchPipeline pipeline, ConnectionPace pace, Runnable onChange) {
         this.context = context;
         this.leader = leader;
         this.lane = lane;
         this.owner = owner;
         this.session = session;
         this.pipeline = pipeline;
+        this.pace = pace;
         this.onChange = onChange;
     }
 
@@ -275,6 +278,7 @@ final class FollowedPartitions {
         if (leaderResponse.records().hasRemaining() && entry.partition.flushesEveryRecord())
             pipeline.pause();
         owner.received(entry.key, leaderResponse.records().remaining());
+        pace.appended(entry.partition.disk(), leaderResponse.records().remaining());
         boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
         boolean isStuck = goOn
                 && (leaderResponse.records().hasRemaining() || leaderResponse.diverging() != null)

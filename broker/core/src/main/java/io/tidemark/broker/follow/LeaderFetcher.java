@@ -4,6 +4,7 @@ import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
+import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.partition.Partition;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -62,12 +63,14 @@ final class LeaderFetcher {
     private final Owner owner;
     private final RoundTripTime roundTrip;
     private final FetchPipeline pipeline;
+    private final ConnectionPace pace;
     private final FollowedPartitions partitions;
     private final FollowerFetchSession session = new FollowerFetchSession();
     private @Nullable RequestLink link;
     private long epochOfLink;
     private int failures;
     private boolean isBackingOff;
+    private boolean isWaitingForDisk;
     private boolean hasNudged;
     private boolean isSendScheduled;
     private boolean isExtraScheduled;
@@ -83,7 +86,9 @@ final class LeaderFetcher {
         roundTrip = new RoundTripTime(context.clock());
         sizer = new FetchSizer(settings, lane, roundTrip, context.clock());
         pipeline = new FetchPipeline(roundTrip, context.clock());
-        partitions = new FollowedPartitions(context, leader, lane, owner, session, pipeline, this::sendSoon);
+        pace = ConnectionPace.ofFetcher(context.shard(), context.clock());
+        partitions = new FollowedPartitions(context, leader, lane, owner, session, pipeline, pace,
+                this::sendSoon);
     }
 
     /** Whether it fetches for no partition. */
@@ -135,7 +140,25 @@ final class LeaderFetcher {
         if (open == null)
             connectIfNeeded();
         else if (open.isConnected())
+            sendAtPace(open);
+    }
+
+    private void sendAtPace(RequestLink open) {
+        if (isWaitingForDisk)
+            return;
+        if (!pace.isAhead()) {
             send(open);
+            return;
+        }
+        isWaitingForDisk = true;
+        pipeline.pause();
+        pace.await(_ -> {
+            isWaitingForDisk = false;
+            if (open.equals(link) && !isBackingOff && !isIdle())
+                send(open);
+            else
+                sendSoon();
+        });
     }
 
     /**

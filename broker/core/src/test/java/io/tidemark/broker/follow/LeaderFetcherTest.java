@@ -177,6 +177,28 @@ class LeaderFetcherTest {
         assertThat(lastRequest().topics().getFirst().partitions()).hasSize(2);
     }
 
+    @Test
+    void fetcherOfManyPartitionsWaitsUntilASlowDiskHasTakenItsRecords() {
+        store.directories().getFirst().paceBy(new DirectoryWrites() {
+            @Override
+            public double bytesPerMs() {
+                return 1_000;
+            }
+        });
+        assign(openPartition(new TopicIdPartition(new Uuid(2, 2), 0, "idle")), LEADER,
+                BrokerIds.of(SELF, LEADER));
+        isReachable = true;
+        passMs(2_000);
+        int connection = requests.getLast().connection();
+        int before = requests.size();
+
+        answer(requests.getLast(), 6_000_000);
+        passMs(900);
+        assertThat(requests.stream().skip(before)).noneMatch(each -> each.connection() == connection);
+        passMs(200);
+        assertThat(requests.stream().skip(before)).anyMatch(each -> each.connection() == connection);
+    }
+
     /** The leader would not repeat the high watermark of the response that came in between. */
     @Test
     void followerThatReturnsIntoSyncAtTheSameOffsetIsAddedToTheSessionAgain() {

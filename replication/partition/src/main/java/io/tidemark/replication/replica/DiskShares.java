@@ -21,7 +21,7 @@ public final class DiskShares {
     static final long PERIOD_MS = 1_000;
 
     /** The shares of all waiting followers together. Their writers may be few, but only the leaders know them. */
-    static final double FOLLOWER_SHARES = 4;
+    static final double FOLLOWER_SHARES = 2;
 
     /** The replicas that have waited within a period. */
     private record Waiting(Map<Uuid, Set<Integer>> partitions, Set<Uuid> followedTopics) {

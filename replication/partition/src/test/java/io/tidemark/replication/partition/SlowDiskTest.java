@@ -151,7 +151,7 @@ class SlowDiskTest implements DirectoryWrites {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, 1", "40, 10"})
+    @CsvSource({"2, 1", "40, 20"})
     void waitingFollowersOfManyTopicsDivideAFewRates(int topics, int slowdown) {
         bytesPerMs = 1_000;
         List<ReplicaFetching> followers = IntStream.range(0, topics).mapToObj(this::followTopic).toList();

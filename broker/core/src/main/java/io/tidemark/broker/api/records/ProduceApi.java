@@ -20,6 +20,7 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.port.Clock;
+import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
@@ -86,7 +87,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
 
     @Override
     public void handle(ApiRequest<ProduceRequestData> request, Responder<ProduceResponseData> responder) {
-        ConnectionPace pace = ConnectionPace.find(request.connection());
+        ConnectionPace pace = WriterPaces.find(request.connection());
         if (pace != null && pace.isAhead())
             pace.await(request.connection().hold(responder,
                     (Long pacedMs) -> handle(request, responder, pacedMs))::accept);
@@ -241,7 +242,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         }
         append.countIn(partition.traffic());
         if (partition.isLeader())
-            ConnectionPace.count(append.connection(), clock, partition.disk(),
+            WriterPaces.count(append.connection(), clock, partition.disk(),
                     append.openBatch().remaining());
         if (risksDuplicate(append, body)) {
             append.markAsDuplicatedByRetry();

@@ -70,7 +70,7 @@ final class ProduceRequestState {
 
     /**
      * @param images read again for the current leader, when a partition reports that this broker is not the leader
-     * @param pacedMs how long the request has waited for its {@link ConnectionPace}
+     * @param pacedMs how long the request has waited for its connection's part of a slow disk
      */
     ProduceRequestState(ApiRequest<ProduceRequestData> request, MetadataCache images,
             Responder<ProduceResponseData> responder, long pacedMs) {

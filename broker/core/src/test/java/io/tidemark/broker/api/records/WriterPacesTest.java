@@ -13,12 +13,8 @@ import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
 import io.tidemark.common.port.write.DirectoryWrites;
-import io.tidemark.sim.SimulatedScheduler;
-import io.tidemark.sim.SimulatedShard;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -29,16 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ConnectionPaceTest implements DirectoryWrites {
+class WriterPacesTest implements DirectoryWrites {
     /** So many batches of a megabyte exceed the burst. */
     private static final int AHEAD = 3;
 
-    private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
-    private final SimulatedShard shard = scheduler.shard("shard");
-    private final ConnectionPace pace = new ConnectionPace(shard, scheduler.clock());
-    private final List<Long> waitsMs = new ArrayList<>();
-    private volatile double bytesPerMs = 1_000;
-    private volatile long stalledMs;
+    private volatile double bytesPerMs = 1;
 
     @TempDir
     private Path root;
@@ -46,51 +37,6 @@ class ConnectionPaceTest implements DirectoryWrites {
     @Override
     public double bytesPerMs() {
         return bytesPerMs;
-    }
-
-    @Override
-    public long stalledMs() {
-        return stalledMs;
-    }
-
-    @Test
-    void waitsUntilWhatExceedsTheBurstIsPaid() {
-        pace.appended(this, ConnectionPace.BURST_BYTES);
-        assertThat(pace.isAhead()).isFalse();
-
-        pace.appended(this, 2_000_000);
-        awaitFor(10_000);
-        assertThat(waitsMs).containsExactly(2_000L);
-    }
-
-    @Test
-    void aRequestWaitsForALimitedTimeAndTheNextOneWaitsAgain() {
-        bytesPerMs = 0;
-        pace.appended(this, ConnectionPace.MAX_OWED_BYTES);
-        awaitFor(10_000);
-        assertThat(waitsMs).containsExactly(ConnectionPace.MAX_WAIT_MS);
-        assertThat(pace.isAhead()).isTrue();
-    }
-
-    @Test
-    void theDebtIsLimited() {
-        pace.appended(this, Integer.MAX_VALUE);
-        scheduler.runForMs((ConnectionPace.MAX_OWED_BYTES - ConnectionPace.BURST_BYTES) / 1_000 + 1, 1);
-        assertThat(pace.isAhead()).isFalse();
-    }
-
-    @Test
-    void aStallEndsTheWait() {
-        pace.appended(this, ConnectionPace.MAX_OWED_BYTES);
-        awaitFor(1_010);
-        stalledMs = STALLED_AFTER_MS;
-        scheduler.runForMs(100, 100);
-        assertThat(waitsMs).containsExactly(1_050L);
-    }
-
-    private void awaitFor(long ms) {
-        shard.execute(() -> pace.await(waitsMs::add));
-        scheduler.runForMs(ms, 1_000);
     }
 
     @ParameterizedTest
@@ -125,7 +71,6 @@ class ConnectionPaceTest implements DirectoryWrites {
     /** Writes to all partitions of a new topic but the last, and returns its id. */
     private Uuid getAhead(TestBroker broker, RawClient client, int acks) throws Exception {
         Uuid id = broker.topic("t", AHEAD + 1);
-        bytesPerMs = 1;
         broker.store.directories().forEach(each -> each.paceBy(this));
         for (int partition = 0; partition < AHEAD; partition++)
             send(broker, client, id, partition, acks);

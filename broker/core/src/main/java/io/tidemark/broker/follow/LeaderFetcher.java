@@ -86,7 +86,7 @@ final class LeaderFetcher {
         roundTrip = new RoundTripTime(context.clock());
         sizer = new FetchSizer(settings, lane, roundTrip, context.clock());
         pipeline = new FetchPipeline(roundTrip, context.clock());
-        pace = ConnectionPace.ofFetcher(context.shard(), context.clock());
+        pace = ConnectionPace.ofFetcher(context.shard(), context.clock(), context.paces());
         partitions = new FollowedPartitions(context, leader, lane, owner, session, pipeline, pace,
                 this::sendSoon);
     }

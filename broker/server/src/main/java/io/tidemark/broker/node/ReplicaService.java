@@ -35,6 +35,7 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.controller.call.ReplicaCapacityField;
+import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.RepairSource;
 import java.util.ArrayList;
@@ -90,11 +91,13 @@ final class ReplicaService implements BrokerService {
                 environment.clock(),
                 environment.randomness(), environment.faults());
         leaderContact = new LeaderContact(context.environment().clock());
+        ConnectionPace.Group paces = new ConnectionPace.Group();
         fetchers = context.shards().all().stream()
                 .map(shard -> new ShardFetchers(shard, environment.clock(), context.config(),
                         context.images()::ownBrokerEpoch,
                         context::address,
-                        context.connector(shard, SocketBuffers.ofFollowers(context.config())), leaderContact))
+                        context.connector(shard, SocketBuffers.ofFollowers(context.config())), leaderContact,
+                        paces))
                 .toList();
         repairCalls = context.shards().all().stream().map(this::connect).toList();
         damaged = new DamagedReplicas(context.environment().clock());

@@ -4,6 +4,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.replica.DiskShare;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,33 +23,45 @@ public final class ConnectionPace {
     /** The longest wait of a request, since only its partitions can tell of a new leader. */
     static final long MAX_WAIT_MS = 5_000;
 
-    /** A fetcher gets the rates of two followers, each of which has twice that of a leader. */
-    static final int RATES_OF_FETCHER = 4;
+    /** The fetchers get the rates of two followers, each of which has twice that of a leader. */
+    static final int RATES_OF_FETCHERS = 4;
+
+    /** Connections that divide their rates while they wait. Safe on any thread. */
+    public static final class Group {
+        private final AtomicInteger waiting = new AtomicInteger();
+    }
 
     private final Shard shard;
     private final Clock clock;
     private final int rates;
+    private final Group group;
     private boolean waitsForStall;
+    private boolean isWaiting;
     private @Nullable DirectoryWrites lastDisk;
     private DirectoryWrites slowDisk = DirectoryWrites.UNLIMITED;
     private double owedBytes;
     private long paidMs;
 
-    private ConnectionPace(Shard shard, Clock clock, int rates, boolean waitsForStall) {
+    private ConnectionPace(Shard shard, Clock clock, int rates, Group group, boolean waitsForStall) {
         this.shard = shard;
         this.clock = clock;
         this.rates = rates;
+        this.group = group;
         this.waitsForStall = waitsForStall;
     }
 
     /** A client does not wait here for a stalled disk, but in its partitions, which may get other leaders. */
     public static ConnectionPace ofClient(Shard shard, Clock clock) {
-        return new ConnectionPace(shard, clock, 1, false);
+        return new ConnectionPace(shard, clock, 1, new Group(), false);
     }
 
-    /** Nothing else holds a fetcher's records back, so it also waits for a stalled disk, unless it has another one. */
-    public static ConnectionPace ofFetcher(Shard shard, Clock clock) {
-        return new ConnectionPace(shard, clock, RATES_OF_FETCHER, true);
+    /**
+     * Nothing else holds a fetcher's records back, so it also waits for a stalled disk, unless it has another one.
+     *
+     * @param fetchers those of the whole broker, since a single client's records may arrive over all of them
+     */
+    public static ConnectionPace ofFetcher(Shard shard, Clock clock, Group fetchers) {
+        return new ConnectionPace(shard, clock, RATES_OF_FETCHERS, fetchers, true);
     }
 
     @SuppressWarnings("ReferenceEquality")
@@ -70,9 +83,15 @@ public final class ConnectionPace {
         return owedBytes > BURST_BYTES && (waitsForStall || !slowDisk.isStalled());
     }
 
-    /** Passes the duration of the wait to {@code next} when the next request may proceed. */
+    /** Passes the duration of the wait to {@code next} when the next request may proceed. One waits at a time. */
     public void await(LongConsumer next) {
-        awaitSince(clock.monotonicMs(), next);
+        isWaiting = true;
+        group.waiting.incrementAndGet();
+        awaitSince(clock.monotonicMs(), waitedMs -> {
+            isWaiting = false;
+            group.waiting.decrementAndGet();
+            next.accept(waitedMs);
+        });
     }
 
     private void awaitSince(long startMs, LongConsumer next) {
@@ -95,6 +114,6 @@ public final class ConnectionPace {
     }
 
     private double bytesPerMs() {
-        return rates * slowDisk.bytesPerMs();
+        return rates * slowDisk.bytesPerMs() / (isWaiting ? group.waiting.get() : 1);
     }
 }

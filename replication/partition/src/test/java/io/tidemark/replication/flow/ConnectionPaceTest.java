@@ -3,11 +3,14 @@ package io.tidemark.replication.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.replication.replica.DiskShare;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectionPaceTest implements DirectoryWrites {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
@@ -62,17 +65,25 @@ class ConnectionPaceTest implements DirectoryWrites {
         assertThat(waitsMs).containsExactly(1_050L);
     }
 
-    @Test
-    void aFetcherPaysFaster() {
-        pace = ConnectionPace.ofFetcher(shard, scheduler.clock());
-        pace.appended(this, ConnectionPace.BURST_BYTES + 2_000_000);
-        awaitFor(10_000);
-        assertThat(waitsMs).containsExactly(2_000L / ConnectionPace.RATES_OF_FETCHER);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 8})
+    void waitingFetchersDivideTheirRates(int fetchers) {
+        ConnectionPace.Group group = new ConnectionPace.Group();
+        for (int i = 0; i < fetchers; i++) {
+            ConnectionPace each = ConnectionPace.ofFetcher(shard, scheduler.clock(), group);
+            each.appended(this, ConnectionPace.BURST_BYTES + 2_000_000);
+            shard.execute(() -> each.await(waitsMs::add));
+        }
+        scheduler.runForMs(10_000, 10_000);
+
+        long expectedMs = 2_000L * fetchers / ConnectionPace.RATES_OF_FETCHERS;
+        assertThat(waitsMs).hasSize(fetchers).allSatisfy(
+                each -> assertThat(each).isBetween(expectedMs - DiskShare.MAX_DELAY_MS, expectedMs));
     }
 
     @Test
     void aFetcherWaitsForAStalledDiskUnlessItHasAnotherOne() {
-        pace = ConnectionPace.ofFetcher(shard, scheduler.clock());
+        pace = ConnectionPace.ofFetcher(shard, scheduler.clock(), new ConnectionPace.Group());
         pace.appended(this, ConnectionPace.MAX_OWED_BYTES);
         stalledMs = STALLED_AFTER_MS;
         assertThat(pace.isAhead()).isTrue();

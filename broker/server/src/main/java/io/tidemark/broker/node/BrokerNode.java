@@ -378,13 +378,14 @@ final class BrokerNode {
         network.close();
         if (running != null)
             running.close();
+        boolean areLogsReleased = running == null || running.replicas().awaitLogs();
         shard().execute(connections::close);
-        if (ShardGroup.closeTogether(List.of(metadata, standby, shards), REST_MS))
-            closeLogs();
-        else
+        if (!ShardGroup.closeTogether(List.of(metadata, standby, shards), REST_MS))
             LOG.warn(
                     "Timed out after {} ms waiting for a shard to drain; the next start will recover the logs",
                     REST_MS);
+        else if (areLogsReleased)
+            closeLogs();
         io.close(REST_MS);
         workers.close(REST_MS);
         handshakes.close(REST_MS);

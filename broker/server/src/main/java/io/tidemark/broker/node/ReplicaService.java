@@ -51,22 +51,16 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The replicas of the broker: connects them to the leaders that they follow, and to the active controller. */
 final class ReplicaService implements BrokerService {
     /** How long a leader waits for the response to an ISR change, in milliseconds. */
     private static final int PROPOSAL_TIMEOUT_MS = 2_000;
 
-    /** How long {@link #close} waits until nothing uses the logs any more, in milliseconds. */
-    private static final int RELEASE_MS = 5_000;
-
     private static final String PRINCIPAL = "User:tidemark-broker";
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaService.class);
-
     private final NodeContext context;
     private final LeaderContact leaderContact;
+    private final LogRelease release;
     private final List<ShardFetchers> fetchers;
 
     /** All connections to other brokers but those of the fetchers, with the shards that own them. */
@@ -90,6 +84,7 @@ final class ReplicaService implements BrokerService {
         remoteStorage = RemoteStorage.of(context.config(), context.images(), environment.disk(),
                 environment.clock(),
                 environment.randomness(), environment.faults());
+        release = new LogRelease(context.shards().all().size());
         leaderContact = new LeaderContact(context.environment().clock());
         ConnectionPace.Group paces = new ConnectionPace.Group();
         fetchers = context.shards().all().stream()
@@ -264,18 +259,22 @@ final class ReplicaService implements BrokerService {
         return partition != null && partition.replicas().contains(context.config().nodeId());
     }
 
-    /** Stops the fetchers and all partitions, and waits until their logs can be closed. */
+    /** Stops the fetchers and all partitions, and waits briefly until nothing uses their logs. */
     @Override
     public void close() throws InterruptedException {
         context.metadataShard().execute(loadReporter::close);
         calls.forEach((each, shard) -> shard.execute(each::close));
         for (int i = 0; i < fetchers.size(); i++)
             context.shards().shard(i).execute(fetchers.get(i)::close);
-        CountDownLatch released = new CountDownLatch(1);
-        host.stop(released::countDown);
-        if (!released.await(RELEASE_MS, TimeUnit.MILLISECONDS))
-            LOG.warn("Timed out after {} ms waiting for a log write to complete", RELEASE_MS);
+        host.stop(release::onReleased);
+        context.shards().all().forEach(each -> each.execute(release::onShardStopping));
+        var _ = release.isReleasedWithin(LogRelease.USUAL_MS);
         if (remoteStorage.isPresent())
             remoteStorage.get().close();
+    }
+
+    /** Returns whether the logs may be closed. Called after {@link #close}, while the shards still run. */
+    boolean awaitLogs() throws InterruptedException {
+        return release.awaitDisks(LogRelease.TIMEOUT_MS);
     }
 }

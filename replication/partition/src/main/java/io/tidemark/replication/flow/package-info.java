@@ -9,7 +9,10 @@
  * do not gain on the writers, the shard's {@code CatchUpPace} also limits their rate. A write that is held back keeps
  * its request's memory, so the broker stops reading that connection, and TCP slows the client down.
  *
- * <p><b>Threads.</b> Everything is owned by the partition's shard.
+ * <p>On a slow disk, a {@link io.tidemark.replication.flow.ConnectionPace} limits all records of one connection, from a
+ * client or from a leader, before they reach their partitions. docs/internals/slow-disks.md has those rules.
+ *
+ * <p><b>Threads.</b> A connection's pace is owned by the connection's shard, and everything else by the partition's.
  */
 @NullMarked
 package io.tidemark.replication.flow;

@@ -386,6 +386,7 @@ class FetchApiTest {
         id = broker.topicOn("r", TestBroker.SELF, TestBroker.OTHER);
         client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
                 TestRequests.produce(-1, TestRequests.to("r", id, TestRequests.part(0, records(T0))))));
+        Waits.until("it is appended", () -> broker.endOf("r", 0) == 1);
         try (RawClient follower = broker.connect()) {
             follower.send(broker.frame(ApiKeys.FETCH, LATEST, asFollower(at(0, 1))));
             assertThat(client.receive().remaining()).as("the answer to the producer").isPositive();

@@ -34,7 +34,7 @@ x-node: &node
   mem_limit: ${TIDEMARK_MEMORY:-2g}
   logging: *logging
   # As long as a node may take to hand over what it leads and to close its logs.
-  stop_grace_period: 30s
+  stop_grace_period: 90s
   networks:
     - tidemark
 

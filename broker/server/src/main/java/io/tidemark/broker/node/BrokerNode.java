@@ -73,8 +73,11 @@ import org.slf4j.LoggerFactory;
  * The broker of a node: starts and stops its parts in order; see the package. Used by the thread that runs the node.
  */
 final class BrokerNode {
-    /** How long handing over the leadership of partitions may take at a shutdown, in milliseconds. */
-    private static final int HAND_OVER_MS = 10_000;
+    /**
+     * How long handing over the leadership of partitions may take at a shutdown, in milliseconds. It needs several
+     * commits of the quorum, whose disks may be slow, and the broker serves meanwhile.
+     */
+    private static final int HAND_OVER_MS = 60_000;
 
     private static final int REST_MS = 5_000;
     private static final int MAX_WAITING_IO = 1 << 17;

@@ -404,22 +404,14 @@ public final class ControllerNode implements AutoCloseable {
                 .build();
     }
 
-    /**
-     * Transfers leadership to another controller, if this one is active. This one continues as a standby and may
-     * become active again. Blocks until the transfer has completed, or for a second.
-     */
-    public void transferLeadership() {
+    /** Transfers leadership if this controller is active, which takes at most a second, and stops. */
+    @Override
+    public void close() {
         try {
             raft.transferLeadership();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** Transfers leadership if this controller is active, and stops. */
-    @Override
-    public void close() {
-        transferLeadership();
         raft.close();
         closeRest();
     }

@@ -33,7 +33,7 @@ x-node: &node
   # The heap, and beside it the page cache of what consumers read.
   mem_limit: ${TIDEMARK_MEMORY:-2g}
   logging: *logging
-  # As long as a node may take to hand over what it leads and to close its logs.
+  # Time for a node to hand over what it leads and to close its logs, which slow disks delay.
   stop_grace_period: 90s
   networks:
     - tidemark

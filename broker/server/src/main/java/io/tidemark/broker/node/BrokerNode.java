@@ -75,9 +75,9 @@ import org.slf4j.LoggerFactory;
 final class BrokerNode {
     /**
      * How long handing over the leadership of partitions may take at a shutdown, in milliseconds. It needs several
-     * commits of the quorum, whose disks may be slow, and the broker serves meanwhile.
+     * commits of the quorum, whose disks may be slow, and the broker serves meanwhile. Kafka has the same limit.
      */
-    private static final int HAND_OVER_MS = 60_000;
+    private static final int HAND_OVER_MS = 300_000;
 
     private static final int REST_MS = 5_000;
     private static final int MAX_WAITING_IO = 1 << 17;
@@ -415,7 +415,7 @@ final class BrokerNode {
         if (registration.epoch() >= 0 && !registration.fatal().isDone()) {
             shard().execute(() -> started.beginShutdown(HAND_OVER_MS));
             try {
-                registration.shutdownAllowed().get(2 * HAND_OVER_MS, TimeUnit.MILLISECONDS);
+                registration.shutdownAllowed().get(HAND_OVER_MS + 2 * REST_MS, TimeUnit.MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 LOG.warn("Stopping the broker without a controlled shutdown", e);
             }

@@ -41,12 +41,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stops one of three nodes that are both brokers and controllers. */
-@Timeout(120)
+@Timeout(240)
 class OrderlyStopTest {
     private static final int NODES = 3;
 
-    /** A commit takes that long on volumes that writers have saturated. */
-    private static final int SLOW_COMMIT_S = 15;
+    /** A handover can take longer than this on volumes that writers have saturated. */
+    private static final int SLOW_COMMIT_S = 65;
 
     @TempDir
     Path root;

@@ -35,8 +35,11 @@ public final class ProducerIdBlocks {
     /** How long a request waits for an id, in milliseconds: less than the request timeout of clients. */
     static final int MAX_WAIT_MS = 5_000;
 
-    /** Timeout of a request for a block, in milliseconds. */
-    static final int ALLOCATION_TIMEOUT_MS = 5_000;
+    /**
+     * Timeout of a request for a block, in milliseconds. It has to outlast a commit of the quorum on saturated disks,
+     * because a late block is lost. A request to a controller that fails ends earlier.
+     */
+    static final int ALLOCATION_TIMEOUT_MS = 60_000;
 
     /** Delay after a failed request for a block, in milliseconds. */
     static final int RETRY_MS = 100;

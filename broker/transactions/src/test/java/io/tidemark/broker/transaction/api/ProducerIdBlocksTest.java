@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class ProducerIdBlocksTest {
     private static final int BLOCK = 100;
     private static final int MAX_STEPS = 1_000_000;
+    private static final int SLOW_COMMIT_MS = 50_000;
 
     /** A controller that responds when the test calls it, with consecutive blocks. */
     private static final class Controller implements Forwarding {
@@ -137,6 +138,22 @@ class ProducerIdBlocksTest {
         controller.allocate();
         run();
         assertEquals(ids(BLOCK, BLOCK + 2), received);
+    }
+
+    @Test
+    void blockArrivesFromQuorumOnSaturatedDisks() {
+        Forwarding slowQuorum = (_, _, _, _, timeoutMs, done) -> {
+            Outcome<ApiMessage> block = controller.allocation();
+            shard.schedule(Math.min(timeoutMs, SLOW_COMMIT_MS),
+                    () -> done
+                            .accept(timeoutMs > SLOW_COMMIT_MS ? block : new Outcome.Unknown<>("timed out")));
+        };
+        ProducerIdBlocks ids = new ProducerIdBlocks(shard, 7, () -> 42, slowQuorum);
+        for (int ms = 0; ms <= SLOW_COMMIT_MS; ms += ProducerIdBlocks.MAX_WAIT_MS) {
+            ids.next(received::add);
+            scheduler.runForMs(ProducerIdBlocks.MAX_WAIT_MS, MAX_STEPS);
+        }
+        assertTrue(received.contains(0L), "no id of the first block: " + received);
     }
 
     @Test

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 final class InDoubtWrites {
     /** How long a write waits for the new leader to confirm it. It delays the later responses of its connection meanwhile. */
     static final int MAX_WAIT_MS = 2_000;
-    /** How long a stopping broker waits for all writes. It is a third of the time that containers usually get to stop. */
-    static final int MAX_STOP_DELAY_MS = 10_000;
+    /** How long a stopping broker waits for all writes: the request timeout that clients have by default. */
+    static final int MAX_STOP_DELAY_MS = 30_000;
     /** The most writes that wait; a further one fails at once. */
     static final int MAX_WRITES = 10_000;
     /** An old producer's write that has waited for replication this long is not resolved. */

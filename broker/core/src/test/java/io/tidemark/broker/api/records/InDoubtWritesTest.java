@@ -160,6 +160,20 @@ class InDoubtWritesTest {
     }
 
     @Test
+    void shutdownOutlastsAWriteThatSlowFollowersCommitJustBeforeItsTimeout() {
+        long startMs = scheduler.clock().monotonicMs();
+        add(OLD_EPOCH, 30_000);
+        CompletableFuture<Long> idleMs = writes.whenIdle()
+                .thenApply(_ -> scheduler.clock().monotonicMs() - startMs);
+        while (scheduler.clock().monotonicMs() - startMs < 29_000)
+            respond(log(OLD_EPOCH, 20, 19));
+        respond(log(OLD_EPOCH, 20, 20));
+        passMs(1_000);
+        assertThat(results).containsExactly(SUCCESS);
+        assertThat(idleMs.getNow(Long.MAX_VALUE)).isLessThan(InDoubtWrites.MAX_STOP_DELAY_MS);
+    }
+
+    @Test
     void shutdownWaitsUntilClientsCouldReadTheirResponses() {
         add(OLD_EPOCH, 30_000);
         CompletableFuture<Void> idle = writes.whenIdle();

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -140,12 +141,17 @@ final class ReplicaLifecycle {
         };
     }
 
-    /** Deletes a replica, because this broker no longer holds the partition or the topic was deleted. */
+    /** Deletes the replica of a partition that has moved to other brokers. */
     void unassign(TopicIdPartition gone) {
-        unassign(gone, false);
+        remove(gone, Errors.NOT_LEADER_OR_FOLLOWER, false);
     }
 
-    void unassign(TopicIdPartition gone, boolean delaysFiles) {
+    /** Deletes the replica of a topic that was deleted. */
+    void topicDeleted(TopicIdPartition gone, boolean delaysFiles) {
+        remove(gone, Errors.UNKNOWN_TOPIC_OR_PARTITION, delaysFiles);
+    }
+
+    private void remove(TopicIdPartition gone, Errors error, boolean delaysFiles) {
         shard.requireOwner(this);
         if (stopping != null)
             return;
@@ -158,7 +164,8 @@ final class ReplicaLifecycle {
             case ReplicaSlot.Opening opening -> slots.put(key, opening.without(gone));
             case ReplicaSlot.Open open -> {
                 if (isSame(gone, open.newest())) {
-                    delete(open.partition(), delaysFiles ? open.newest().config().fileDeleteDelayMs() : 0);
+                    delete(open.partition(), error,
+                            delaysFiles ? open.newest().config().fileDeleteDelayMs() : 0);
                     slots.put(key, new ReplicaSlot.Deleting(gone, null));
                 }
             }
@@ -194,7 +201,7 @@ final class ReplicaLifecycle {
         boolean isDeleted = unassigned.contains(partition);
         if (isDeleted || !isSame(partition, newest)) {
             if (isDeleted)
-                delete(open, 0);
+                delete(open, Errors.NOT_LEADER_OR_FOLLOWER, 0);
             else
                 abandon(open);
             slots.put(partition.topicPartition(),
@@ -281,10 +288,10 @@ final class ReplicaLifecycle {
 
     // ---- deleting
 
-    private void delete(Partition partition, long delayMs) {
+    private void delete(Partition partition, Errors error, long delayMs) {
         periodic.remove(partition.id());
         TopicPartition key = partition.id().topicPartition();
-        partition.remove(() -> storage.delete(key, delayMs, () -> deleted(key)));
+        partition.remove(error, () -> storage.delete(key, delayMs, () -> deleted(key)));
     }
 
     /**

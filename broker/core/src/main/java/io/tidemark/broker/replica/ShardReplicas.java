@@ -158,7 +158,7 @@ public final class ShardReplicas {
                 : null;
         if (tiering != null)
             tiering.deleteAll();
-        lifecycle.unassign(gone, delaysFiles);
+        lifecycle.topicDeleted(gone, delaysFiles);
     }
 
     // ---- moving between log directories

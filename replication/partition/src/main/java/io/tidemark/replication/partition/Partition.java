@@ -234,10 +234,11 @@ public final class Partition {
     /**
      * Ends the replica because the topic was deleted or the partition was reassigned.
      *
+     * @param error for pending and later requests
      * @param whenReleased runs on the shard once nothing uses the log any more and it has been retired
      */
-    public void remove(Runnable whenReleased) {
-        end(Errors.UNKNOWN_TOPIC_OR_PARTITION, true, () -> {
+    public void remove(Errors error, Runnable whenReleased) {
+        end(error, true, () -> {
             local.log().retire();
             whenReleased.run();
         });

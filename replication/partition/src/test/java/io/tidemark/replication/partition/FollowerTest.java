@@ -283,7 +283,7 @@ class FollowerTest {
         boolean[] released = new boolean[1];
         it.shard.run(() -> {
             it.partition.fetching().fetched(position, answer(NOTHING, 0, 0, new EpochEndOffset(-1, 0)));
-            it.partition.remove(() -> released[0] = true);
+            it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION, () -> released[0] = true);
             assertThat(released[0]).isFalse();
         });
         it.passMs(0);

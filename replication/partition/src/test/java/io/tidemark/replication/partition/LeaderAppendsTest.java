@@ -341,7 +341,7 @@ class LeaderAppendsTest {
         it.lead(1, 1, 2, 3);
         ProduceResults waiting = it.produce(ALL);
         boolean[] released = new boolean[1];
-        it.run(() -> it.partition.remove(() -> released[0] = true));
+        it.run(() -> it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION, () -> released[0] = true));
         assertThat(waiting.error()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(released[0]).isTrue();
         assertThat(it.log.isOffline()).isTrue();

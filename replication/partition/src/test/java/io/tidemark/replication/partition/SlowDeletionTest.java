@@ -93,7 +93,7 @@ class SlowDeletionTest {
     @Test
     void failureCancelsLaterDeletionsAndEndsTheWait() throws IOException {
         deleteBelow(4);
-        it.run(() -> it.partition.remove(() -> isReleased.set(true)));
+        it.run(() -> it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION, () -> isReleased.set(true)));
         it.disk.faults().failNext(DiskOperation.RENAME, it.log.directory());
         finishDeletion();
         assertThat(segmentFiles()).isEqualTo(SEGMENTS);
@@ -102,7 +102,7 @@ class SlowDeletionTest {
 
     @Test
     void removedReplicaKeepsItsDirectoryUntilTheEnd() {
-        it.run(() -> it.partition.remove(() -> isReleased.set(true)));
+        it.run(() -> it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION, () -> isReleased.set(true)));
         assertThat(isReleased).isFalse();
         finishDeletion();
         assertThat(isReleased).isTrue();

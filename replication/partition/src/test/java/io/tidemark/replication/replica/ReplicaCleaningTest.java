@@ -177,7 +177,7 @@ class ReplicaCleaningTest {
         AtomicBoolean released = new AtomicBoolean();
         it.run(() -> {
             partitions.remove(it.partition.id());
-            it.partition.remove(() -> released.set(true));
+            it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION, () -> released.set(true));
         });
         it.passMs(1_000);
         assertThat(released).isTrue();

@@ -339,7 +339,8 @@ class ReplicaMoveTest {
         it.leading().with(40);
         begin();
         List<String> done = new ArrayList<>();
-        it.it.run(() -> it.it.partition.remove(() -> done.add("released")));
+        it.it.run(
+                () -> it.it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION, () -> done.add("released")));
         it.it.passMs(2_000);
         assertThat(done).containsExactly("released");
         Objects.requireNonNull(it.it.store.delete(OneReplica.id().topicPartition())).remove();

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** Closed segments are read in rounds and on demand, within a rate, beside the other jobs of a log. */
@@ -131,7 +132,8 @@ class ScrubTest {
         ScrubRun run = Objects.requireNonNull(replica.it.call(() -> partitions.scrub(_ -> true, false)));
         replica.it.passMs(300);
         boolean[] isReleased = {false};
-        replica.it.run(() -> replica.it.partition.remove(() -> isReleased[0] = true));
+        replica.it.run(() -> replica.it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                () -> isReleased[0] = true));
         replica.it.passMs(1_000);
         assertThat(isReleased[0]).isTrue();
         assertThat(run.progress().isDone()).isTrue();

@@ -101,7 +101,7 @@ class RemoteStorageTest {
         it.passMs(10 * INTERVAL_MS + 5);
         it.run(() -> {
             Objects.requireNonNull(it.partition.tiering()).deleteAll();
-            it.partition.remove(() -> {});
+            it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION, () -> {});
         });
         it.passMs(INTERVAL_MS);
         assertThat(replica.folder().names()).isEmpty();

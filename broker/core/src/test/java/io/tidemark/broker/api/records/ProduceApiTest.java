@@ -291,7 +291,21 @@ class ProduceApiTest {
     @Test
     void removedLeaderAcknowledgesWhatItsSuccessorHasCommitted() throws Exception {
         assertThat(writeTwiceAndReassign(List.of(TestBroker.OTHER)))
-                .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+                .containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void waitingWriteFailsWhenItsTopicIsDeleted() throws Exception {
+        Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
+        broker.setOnTopic("two", "min.insync.replicas", "2");
+        try (RawClient client = broker.connect()) {
+            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                    produce(-1, to("two", two, part(0, records(T0))))));
+            Waits.until("it is appended", () -> broker.endOf("two", 0) == 1);
+            broker.delete("two", two, 1);
+            assertThat(error(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION))))
+                    .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        }
     }
 
     /** After an error, kafkajs would use the sequence of the stored batch for other records, and fail from then on. */

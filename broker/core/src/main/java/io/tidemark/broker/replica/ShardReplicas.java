@@ -93,13 +93,14 @@ public final class ShardReplicas {
 
     /**
      * Lets a write wait if this broker is to lead the partition, and is still opening its log. The write runs when the log is
-     * open, when there is no more reason to wait, or after {@link LogWaiters#MAX_WAIT_MS}.
+     * open, when there is no more reason to wait, or at a limit of {@link LogWaiters}.
      *
+     * @param hasAcks whether its client waits for a response
      * @return false if there is nothing to wait for
      */
-    public boolean awaitLog(TopicIdPartition wanted, Runnable write) {
+    public boolean awaitLog(TopicIdPartition wanted, boolean hasAcks, Runnable write) {
         shard.requireOwner(this);
-        return lifecycle.waiters().add(wanted, write);
+        return lifecycle.waiters().add(wanted, hasAcks, write);
     }
 
     /** Returns the counts of what goes through the partitions. */

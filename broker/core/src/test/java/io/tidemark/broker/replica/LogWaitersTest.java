@@ -30,6 +30,24 @@ class LogWaitersTest {
     }
 
     @Test
+    void writesWithoutAcksOutwaitTheOthers() {
+        add(1, false);
+        add(2);
+        passMs(LogWaiters.MAX_WAIT_WITHOUT_ACKS_MS - 1_000);
+        assertThat(ran).containsExactly(2);
+        passMs(2_000);
+        assertThat(ran).containsExactly(2, 1);
+    }
+
+    @Test
+    void releaseRunsWritesWithAndWithoutAcks() {
+        add(1, false);
+        add(2);
+        shard.run(() -> waiters.release(PARTITION));
+        assertThat(ran).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
     void writesStopWaitingForALogThatIsNoLongerExpected() {
         add(1);
         isExpected = false;
@@ -49,7 +67,11 @@ class LogWaitersTest {
     }
 
     private boolean add(int write) {
-        return shard.call(() -> waiters.add(PARTITION, () -> ran.add(write)));
+        return add(write, true);
+    }
+
+    private boolean add(int write, boolean hasAcks) {
+        return shard.call(() -> waiters.add(PARTITION, hasAcks, () -> ran.add(write)));
     }
 
     private void passMs(long ms) {

@@ -109,7 +109,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         if (request.body().acks() != ProduceRequest.ALL || state.isOfOldProducer())
-            announceAsyncWrites(state);
+            announceAsyncWrites(request, state);
         if (request.body().acks() != ProduceRequest.ALL)
             state.setDeadline(clock.monotonicMs());
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
@@ -128,14 +128,14 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         byShard.forEach((on, writes) -> dispatch(on, writes, request));
     }
 
-    private void announceAsyncWrites(ProduceRequestState state) {
+    private void announceAsyncWrites(ApiRequest<ProduceRequestData> request, ProduceRequestState state) {
         AsyncWriter writer = AsyncWriter.mark(state.connection());
         long nowMs = clock.monotonicMs();
         for (PartitionAppend each : state.openAppends()) {
             if (images.mayLoseLeadershipOf(each.openTarget().topicId()))
                 writer.addNewTopic(each.openTarget().topicId());
-            // Another leader can take the writes sooner than one without a log, but kafkajs loses some at any change.
-            if (state.isOfOldProducer()
+            // Another leader can take the writes sooner than one without a log, but a change fails those that wait for it.
+            if (suffersFromRefusal(request)
                     || !replicas.pendingOpenings().contains(each.openTarget().topicPartition()))
                 images.announceAsyncWrite(each.openTarget(), nowMs);
         }
@@ -164,7 +164,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         for (PartitionAppend append : writes) {
             PartitionLookup lookup = on.find(append.openTarget());
             boolean isWaiting = lookup instanceof PartitionLookup.Unavailable && suffersFromRefusal(request)
-                    && on.awaitLog(append.openTarget(), () -> afterOpening(on, append, request));
+                    && on.awaitLog(append.openTarget(), request.body().acks() != 0,
+                            () -> afterOpening(on, append, request));
             if (!isWaiting)
                 readAhead(on, lookup, append, request);
         }

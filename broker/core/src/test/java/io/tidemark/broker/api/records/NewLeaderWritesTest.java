@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
+import io.tidemark.common.port.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,6 +66,14 @@ class NewLeaderWritesTest {
         broker.unblockIo();
         Waits.until("the log is open", () -> broker.host.pendingOpenings().partitions().findAny().isEmpty());
         Waits.until("they are appended", () -> broker.endOf("slow", 0) == 3);
+    }
+
+    @Test
+    void writeWithoutAcksKeepsItsLeader() throws Exception {
+        try (RawClient client = broker.connect()) {
+            sendAndAwaitArrival(client, NEW_VERSION, 0, 1);
+            assertThat(broker.images.hasAsyncWrites(slow, SystemClock.INSTANCE.monotonicMs())).isTrue();
+        }
     }
 
     @Test

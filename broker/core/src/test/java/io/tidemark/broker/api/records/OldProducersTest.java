@@ -26,7 +26,7 @@ class OldProducersTest {
 
     @ParameterizedTest
     @CsvSource({"7, 1", "8, 0"})
-    void onlyOldProducerKeepsALeaderWhoseLogIsNotOpen(int version, int asyncTopics) throws Exception {
+    void onlyOldProducerKeepsALeaderWithoutALogWithAcksOne(int version, int asyncTopics) throws Exception {
         try (TestBroker broker = new TestBroker(root); RawClient client = broker.connect()) {
             Uuid id = broker.topicOn("t", TestBroker.SELF, TestBroker.OTHER);
             broker.host.pendingOpenings().begin(new TopicPartition("t", 0));

@@ -10,7 +10,7 @@ import io.tidemark.broker.net.ClientConnection;
  */
 public final class BrokerRetention {
     /** Clients with this version of Metadata stop using a broker that the response leaves out. */
-    public static final short FIRST_THAT_DROPS_BROKERS = 13;
+    private static final short FIRST_THAT_DROPS_BROKERS = 13;
 
     private static final AttributeKey<Boolean> IS_TRANSACTIONAL = AttributeKey.valueOf("isTransactional");
 

@@ -78,6 +78,13 @@ public record ClusterView(ClusterImage image, String listenerName) {
         return others.isEmpty() ? PartitionImage.NO_LEADER : others.get(Math.floorMod(hash, others.size()));
     }
 
+    /** Returns the reachable replica that the controllers elect if the leader fails, or {@link PartitionImage#NO_LEADER}. */
+    public int likelySuccessor(PartitionImage partition) {
+        return reachable(partition.replicas()).stream()
+                .filter(each -> each != partition.leader() && partition.isr().contains(each)).findFirst()
+                .orElse(PartitionImage.NO_LEADER);
+    }
+
     /** Returns those of the given brokers that are reachable on this listener. */
     public List<Integer> reachable(BrokerIds brokers) {
         return brokers.stream().filter(each -> endpoint(each).isPresent()).boxed().toList();

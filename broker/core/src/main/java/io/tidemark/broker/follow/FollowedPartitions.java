@@ -3,7 +3,6 @@ package io.tidemark.broker.follow;
 import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
-import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FetchPosition;
@@ -57,7 +56,6 @@ final class FollowedPartitions {
     private final LeaderFetcher.Owner owner;
     private final FollowerFetchSession session;
     private final FetchPipeline pipeline;
-    private final ConnectionPace pace;
     private final Runnable onChange;
     private final Map<PartitionKey, Followed> followed = new LinkedHashMap<>();
     private final Set<PartitionKey> ready = new LinkedHashSet<>();
@@ -72,14 +70,13 @@ final class FollowedPartitions {
 
     /** @param onChange runs when there may be something to send */
     FollowedPartitions(ShardFetchers.Context context, int leader, FetchLane lane, LeaderFetcher.Owner owner,
-            FollowerFetchSession session, FetchPipeline pipeline, ConnectionPace pace, Runnable onChange) {
+            FollowerFetchSession session, FetchPipeline pipeline,  Runnable onChange) {
         this.context = context;
         this.leader = leader;
         this.lane = lane;
         this.owner = owner;
         this.session = session;
         this.pipeline = pipeline;
-        this.pace = pace;
         this.onChange = onChange;
     }
 
@@ -135,14 +132,22 @@ final class FollowedPartitions {
             toForget.clear();
         }
         // Each partition in the session would get one more response, far more in all than a slow disk has room for.
-        if (lane == FetchLane.CATCHING_UP && ready.stream().anyMatch(this::isThrottled))
-            ready.addAll(followed.keySet());
+        if (isAnyThrottled())
+            followed.keySet().stream().filter(this::isThrottled).forEach(ready::add);
         Set<PartitionKey> returned = takeReturned();
         session.begin(request, positions(), toForget, maxPartitionBytes);
         ready.clear();
         toForget.clear();
         if (ready.addAll(returned))
             onChange.run();
+    }
+
+    private boolean isAnyThrottled() {
+        for (PartitionKey key : ready) {
+            if (session.contains(key) && isThrottled(key))
+                return true;
+        }
+        return false;
     }
 
     private boolean isThrottled(PartitionKey key) {
@@ -278,7 +283,6 @@ final class FollowedPartitions {
         if (leaderResponse.records().hasRemaining() && entry.partition.flushesEveryRecord())
             pipeline.pause();
         owner.received(entry.key, leaderResponse.records().remaining());
-        pace.appended(entry.partition.disk(), leaderResponse.records().remaining());
         boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
         boolean isStuck = goOn
                 && (leaderResponse.records().hasRemaining() || leaderResponse.diverging() != null)

@@ -4,7 +4,6 @@ import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
-import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.partition.Partition;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -63,14 +62,12 @@ final class LeaderFetcher {
     private final Owner owner;
     private final RoundTripTime roundTrip;
     private final FetchPipeline pipeline;
-    private final ConnectionPace pace;
     private final FollowedPartitions partitions;
     private final FollowerFetchSession session = new FollowerFetchSession();
     private @Nullable RequestLink link;
     private long epochOfLink;
     private int failures;
     private boolean isBackingOff;
-    private boolean isWaitingForDisk;
     private boolean hasNudged;
     private boolean isSendScheduled;
     private boolean isExtraScheduled;
@@ -86,8 +83,7 @@ final class LeaderFetcher {
         roundTrip = new RoundTripTime(context.clock());
         sizer = new FetchSizer(settings, lane, roundTrip, context.clock());
         pipeline = new FetchPipeline(roundTrip, context.clock());
-        pace = ConnectionPace.ofFetcher(context.shard(), context.clock(), context.paces());
-        partitions = new FollowedPartitions(context, leader, lane, owner, session, pipeline, pace,
+        partitions = new FollowedPartitions(context, leader, lane, owner, session, pipeline,
                 this::sendSoon);
     }
 
@@ -140,25 +136,7 @@ final class LeaderFetcher {
         if (open == null)
             connectIfNeeded();
         else if (open.isConnected())
-            sendAtPace(open);
-    }
-
-    private void sendAtPace(RequestLink open) {
-        if (isWaitingForDisk)
-            return;
-        if (!pace.isAhead()) {
             send(open);
-            return;
-        }
-        isWaitingForDisk = true;
-        pipeline.pause();
-        pace.await(_ -> {
-            isWaitingForDisk = false;
-            if (open.equals(link) && !isBackingOff && !isIdle())
-                send(open);
-            else
-                sendSoon();
-        });
     }
 
     /**

@@ -8,7 +8,6 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.DirectMemory;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;
-import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.FetchSchedule;
 import io.tidemark.replication.partition.Partition;
@@ -40,12 +39,11 @@ public final class ShardFetchers implements FetchSchedule {
      * @param brokerId this broker's id
      * @param brokerEpoch this broker's epoch in the newest metadata image
      * @param contact records which leaders do not answer
-     * @param paces the group of all fetchers of this broker
      */
     record Context(Shard shard, Clock clock, int brokerId, LongSupplier brokerEpoch,
             BrokerAddresses addresses,
             BrokerConnector connector,
-            FetchSettings settings, LeaderContact contact, ConnectionPace.Group paces) {
+            FetchSettings settings, LeaderContact contact) {
         /** Whether this broker is in the ISR of a partition. */
         boolean isInSync(Partition partition) {
             PartitionRegistration known = partition.registration();
@@ -72,11 +70,10 @@ public final class ShardFetchers implements FetchSchedule {
 
     /** Creates an instance without connections. */
     public ShardFetchers(EventLoopShard shard, Clock clock, NodeConfig node, LongSupplier brokerEpoch,
-            BrokerAddresses addresses, BrokerConnector connector, LeaderContact contact,
-            ConnectionPace.Group paces) {
+            BrokerAddresses addresses, BrokerConnector connector, LeaderContact contact) {
         this(new Context(shard, clock, node.nodeId(), brokerEpoch, addresses,
                 connector,
-                FetchSettings.of(node, DirectMemory.maxBytes()), contact, paces));
+                FetchSettings.of(node, DirectMemory.maxBytes()), contact));
     }
 
     ShardFetchers(Context context) {

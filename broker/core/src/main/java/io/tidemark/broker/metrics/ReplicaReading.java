@@ -6,7 +6,6 @@ import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.request.FollowerView;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -14,11 +13,10 @@ import org.apache.kafka.common.TopicIdPartition;
  *
  * @param isHighWatermarkKnown whether clients would be told the high watermark
  * @param replicas how many replicas there are beside those that a reassignment adds
- * @param outOfSyncOffset the highest end offset of a follower outside the ISR; -1 if none is known
  */
 public record ReplicaReading(TopicIdPartition id, boolean isLeader, boolean isOffline,
         boolean isHighWatermarkKnown, int replicas, int isr, int minIsr, long bytes, int segments,
-        long startOffset, long lastStableOffset, long highWatermark, long endOffset, long outOfSyncOffset,
+        long startOffset, long lastStableOffset, long highWatermark, long endOffset, 
         BackpressureView backpressure) {
     /**
      * Reads a replica. Called on its shard.
@@ -36,13 +34,7 @@ public record ReplicaReading(TopicIdPartition id, boolean isLeader, boolean isOf
                 now == null ? 0 : now.isr().size(),
                 partition.minInsyncReplicas(), log.sizeInBytes(), log.segmentCount(), log.logStartOffset(),
                 log.lastStableOffset(), log.highWatermark(), log.logEndOffset(),
-                now == null || now.isr().size() == now.replicas().size() ? -1 : outOfSyncOffset(partition),
                 partition.backpressure());
-    }
-
-    private static long outOfSyncOffset(Partition partition) {
-        return partition.followers().stream().filter(each -> !each.inSync())
-                .mapToLong(FollowerView::logEndOffset).max().orElse(-1);
     }
 
     boolean isUnderReplicated() {

@@ -155,16 +155,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Notes that the client's retries would be stored again. From now on, a {@link WritePipeline} limits the writes
-     * that can fail after their append. On the shard.
+     * Notes that the client's retries would be stored again. From now on, {@link BytesInDoubt} limits the writes
+     * that can fail after their append. Safe on any thread.
      */
     public void markAsNonIdempotent() {
         responses.limitWritesInDoubt();
-    }
-
-    /** Notes how far away the followers of the latest write are, for {@link BytesInDoubt}. Safe on any thread. */
-    public void setFollowerRoundTripMs(int ms) {
-        responses.setFollowerRoundTripMs(ms);
     }
 
     /** Returns how long the current request has waited because the earlier ones were too large. On the shard. */

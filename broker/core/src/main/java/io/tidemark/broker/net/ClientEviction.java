@@ -20,21 +20,19 @@ import org.slf4j.LoggerFactory;
  * acks=0, which no client sends again.
  *
  * @param isStuck is asked on the calling thread
- * @param keeps tells which async writers stay connected; is asked on any thread
  * @param maxDrainMs how long the rest of an evicted connection may be read, if its client does not close it
  */
-public record ClientEviction(Predicate<EventLoopShard> isStuck, Predicate<AsyncWriter> keeps,
-        int maxDrainMs) {
+public record ClientEviction(Predicate<EventLoopShard> isStuck, int maxDrainMs) {
     private static final int MAX_DRAIN_MS = 30_000;
     private static final Logger LOG = LoggerFactory.getLogger(ClientEviction.class);
 
-    public ClientEviction(Predicate<EventLoopShard> isStuck, Predicate<AsyncWriter> keeps) {
-        this(isStuck, keeps, MAX_DRAIN_MS);
+    public ClientEviction(Predicate<EventLoopShard> isStuck) {
+        this(isStuck, MAX_DRAIN_MS);
     }
 
     void apply(Channel channel, ConnectionHosts hosts) {
         ClientConnection connection = channel.pipeline().get(ClientConnection.class);
-        if (connection == null || connection.isEvicted() || isKept(channel))
+        if (connection == null || connection.isEvicted() )
             return;
         EventLoopShard host = hosts.of(channel.eventLoop());
         if (isStuck.test(host)) {
@@ -43,14 +41,9 @@ public record ClientEviction(Predicate<EventLoopShard> isStuck, Predicate<AsyncW
         }
         connection.shard().dispatch(() -> {
             // Some clients exit if they lose the connection over which they bootstrap.
-            if (!isKept(channel) && (!hosts.isStandby(host) || connection.hasPendingRequests()))
+            if (!hosts.isStandby(host) || connection.hasPendingRequests())
                 evict(connection, channel);
         }, () -> {});
-    }
-
-    private boolean isKept(Channel channel) {
-        AsyncWriter writer = AsyncWriter.of(channel);
-        return writer != null && keeps.test(writer);
     }
 
     /** On the connection's shard, or while that is stuck: otherwise it could close the descriptor meanwhile. */

@@ -37,9 +37,6 @@ final class ResponseOrder {
         /** What it has taken from the {@link ConnectionHeap}. */
         private long heapBytes;
 
-        /** The size of the pending requests up to this one, when it arrived. */
-        private long queuedBytes;
-
         PendingRequest(UnansweredRequest request, @Nullable ReceivedFrame frame) {
             this.frame = frame;
             this.request = request;
@@ -90,9 +87,8 @@ final class ResponseOrder {
     private final Deque<PendingRequest> pending = new ArrayDeque<>();
     /** The size that the pending requests had on the wire. */
     private long pendingBytes;
-    /** Null unless the connection {@linkplain #limitWritesInDoubt limits its writes}. */
-    private @Nullable WritePipeline writePipeline;
-    private volatile int followerRoundTripMs;
+    private final BytesInDoubt inDoubt = new BytesInDoubt();
+    private volatile boolean limitsWritesInDoubt;
     private boolean isEnded;
 
     ResponseOrder(ClientConnection connection, ListenerContext context,
@@ -123,9 +119,8 @@ final class ResponseOrder {
             return null;
         pending.add(added);
         pendingBytes += added.frameBytes();
-        added.queuedBytes = pendingBytes;
-        if (writePipeline != null)
-            writePipeline.bytes().received(context.clock().monotonicNanos());
+        if (limitsWritesInDoubt)
+            inDoubt.received(context.clock().monotonicNanos());
         return added;
     }
 
@@ -136,13 +131,13 @@ final class ResponseOrder {
     }
 
     boolean hasRoom() {
-        return pending.size() < NetLimits.MAX_UNANSWERED && heap.mayGrow() && !isWritePipelineFull();
+        return pending.size() < NetLimits.MAX_UNANSWERED && heap.mayGrow() && !isTooMuchInDoubt();
     }
 
-    /** From now on, there is no room while the oldest request is a write, and the {@link WritePipeline} is full. */
+    /** From now on, there is no room beyond the {@link BytesInDoubt} while the oldest request is a write. On any thread. */
     void limitWritesInDoubt() {
-        if (writePipeline == null)
-            writePipeline = new WritePipeline();
+        if (!limitsWritesInDoubt)
+            limitsWritesInDoubt = true;
     }
 
     /**
@@ -151,26 +146,20 @@ final class ResponseOrder {
      * @throws io.tidemark.common.wire.MalformedFrame if its length is invalid
      */
     void announceNext(FrameReceiver receiver) {
-        if (writePipeline != null)
-            writePipeline.bytes().announce(receiver.nextLength(), pendingBytes,
+        if (limitsWritesInDoubt)
+            inDoubt.announce(receiver.nextLength(), pendingBytes,
                     context.clock().monotonicNanos());
-    }
-
-    void setFollowerRoundTripMs(int ms) {
-        followerRoundTripMs = ms;
     }
 
     /** As {@link BytesInDoubt#heldMs}. */
     long heldMs() {
-        return writePipeline == null ? 0 : writePipeline.bytes().heldMs();
+        return inDoubt.heldMs();
     }
 
-    private boolean isWritePipelineFull() {
-        return writePipeline != null && !pending.isEmpty()
+    private boolean isTooMuchInDoubt() {
+        return inDoubt.isFull(pendingBytes) && !pending.isEmpty()
                 && pending.getFirst().request instanceof UnansweredRequest.OfKafka oldest
-                && oldest.apiKey() == ApiKeys.PRODUCE
-                && writePipeline.isFull(pending.size(), pendingBytes,
-                        context.clock().monotonicNanos() - oldest.sinceNanos());
+                && oldest.apiKey() == ApiKeys.PRODUCE;
     }
 
     int size() {
@@ -209,12 +198,6 @@ final class ResponseOrder {
         UnansweredRequest request = completed.request;
         ApiMessage response = completed.response;
         long nowNanos = timeouts.markActive();
-        if (writePipeline != null && request instanceof UnansweredRequest.OfKafka answered
-                && answered.apiKey() == ApiKeys.PRODUCE) {
-            long tookNanos = nowNanos - answered.sinceNanos();
-            writePipeline.add(tookNanos);
-            writePipeline.bytes().add(completed.queuedBytes, tookNanos, followerRoundTripMs);
-        }
         request.addTo(context.counters().requestsOf(connection.shard().host()), nowNanos, response);
         if (request instanceof UnansweredRequest.OfKafka kafka && !kafka.isOfFollower())
             connection.activity().onServed(response, kafka.unacknowledgedTopics(), nowNanos);

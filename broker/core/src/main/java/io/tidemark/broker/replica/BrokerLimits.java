@@ -4,7 +4,6 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.CompactionKeys;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.LogKeys;
-import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.ThrottleKeys;
 import io.tidemark.common.port.Clock;
@@ -65,10 +64,8 @@ record BrokerLimits(NodeConfig node, MetadataCache cache, Clock clock, int shard
         long lagMs = node.get(ReplicationKeys.REPLICA_LAG_TIME_MAX_MS);
         long quickLagMs = Math.min(lagMs, standard.quickLagMs());
         // A shortened lag time asks for quick removals, also while the nodes warm up.
-        long firstQuickLagMs = lagMs < standard.replicaLagTimeMaxMs() ? quickLagMs
-                : standard.firstQuickLagMs();
-        return new ReplicationLimits(lagMs, quickLagMs, firstQuickLagMs,
-                replacedAfterMs(standard.quickLagMs()), standard.isrRetryMs(), standard.ioRetryMs(),
+        long warmUpMs = lagMs < standard.replicaLagTimeMaxMs() ? 0 : standard.warmUpMs();
+        return new ReplicationLimits(lagMs, quickLagMs, warmUpMs, standard.isrRetryMs(), standard.ioRetryMs(),
                 standard.maxWaitingProduces(), standard.maxWaitingFetches(), standard.maxWaitingDeletes(),
                 flushCheckMs(), shardCount);
     }
@@ -80,15 +77,6 @@ record BrokerLimits(NodeConfig node, MetadataCache cache, Clock clock, int shard
     private long flushCheckMs() {
         long ms = node.get(LogKeys.LOG_FLUSH_SCHEDULER_INTERVAL_MS);
         return ms == Long.MAX_VALUE ? 1 : Math.max(1, ms);
-    }
-
-    /**
-     * Returns how long a proposal is unsettled before its leader assumes that it has been replaced. The leader
-     * proposes only after its followers have been silent for the quick lag, which counts towards the session timeout.
-     */
-    private long replacedAfterMs(long quickLagMs) {
-        long sessionMs = node.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
-        return Math.max(quickLagMs, sessionMs + ControllerContact.TAKE_OVER_MS - quickLagMs);
     }
 
     /** Returns the shortest of the checkpoint intervals, since all changed checkpoints are written together. */

@@ -1,17 +1,19 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.controller.call.LeaseTerms;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks when the controllers last received a request of this broker for certain: the time at which it sent the last
- * request that they have answered. During a long silence it also tracks the followers that still fetch, which tell an
- * outage of the controllers from this broker's isolation. Safe on any thread.
+ * request that they have answered. That gives the broker's lease. During a long silence it also tracks the followers that
+ * still fetch, which tell an outage of the controllers from this broker's isolation. Safe on any thread.
  */
 public final class ControllerContact {
     /**
@@ -19,77 +21,148 @@ public final class ControllerContact {
      * A client that is sent away earlier would find no other leader yet and return.
      */
     static final int TAKE_OVER_MS = 150;
+    /** How long a broker tries to find out whether it still leads before it answers from what it has. */
+    static final int FIND_OUT_MS = 1_000;
 
-    /** The longest session that slow heartbeats lead to, in milliseconds; the controllers extend none further. */
-    static final int MAX_SLOW_SESSION_MS = 9_000;
-
-    /** One heartbeat is in flight at a time, so the last answered one was sent up to two round trips ago. */
-    private static final int ROUND_TRIPS_PER_SESSION = 3;
+    /** The last heartbeat that was answered, and when it was sent. */
+    private record Confirmation(long sentNanos, LeaseTerms terms) {}
 
     private final Clock clock;
-    private final long expiresAfterNanos;
-    private final long halfSessionNanos;
-    private final IntSupplier congestionMs;
-
+    private final long configuredSessionMs;
+    private final Allowance allowance;
     /** For each registered broker that has fetched during a long silence, when its next fetch is overdue. */
     private final Map<Integer, Long> fetchOverdueNanos = new ConcurrentHashMap<>();
-
     /** For each registered broker that has fetched since half of the session was over, when it last did. */
     private final Map<Integer, Long> lastFetchNanos = new ConcurrentHashMap<>();
-
     /** The partitions led here whose clients were sent away since the last response. */
     private final Set<TopicIdPartition> redirected = ConcurrentHashMap.newKeySet();
-
-    private volatile long lastAnsweredNanos;
-
-    /** The earliest time from which a controller may count this broker's session. */
-    private volatile long sessionStartNanos;
-
-    private volatile long slowSessionNanos;
-    private volatile boolean hasResponse;
+    private volatile @Nullable Confirmation last;
+    private volatile long expiryNoticedNanos = Long.MIN_VALUE;
 
     /**
      * Begins without a response.
      *
-     * @param sessionMs the session timeout after which the controllers fence a silent broker
-     * @param congestionMs how much longer a running node may be silent on the network as it is now
+     * @param sessionMs this node's {@code broker.session.timeout.ms}, which counts if the controllers do not tell theirs
      */
-    public ControllerContact(Clock clock, long sessionMs, IntSupplier congestionMs) {
-        this.congestionMs = congestionMs;
+    public ControllerContact(Clock clock, long sessionMs, Allowance allowance) {
         this.clock = clock;
-        expiresAfterNanos = TimeUnit.MILLISECONDS.toNanos(sessionMs + TAKE_OVER_MS);
-        halfSessionNanos = TimeUnit.MILLISECONDS.toNanos(sessionMs) / 2;
+        this.allowance = allowance;
+        configuredSessionMs = sessionMs;
     }
 
-    /**
-     * Records a response of the controllers.
-     *
-     * @param sentNanos when the request was sent, by the monotonic clock
-     * @param doubtMs for how long another controller than the responding one may have been active
-     */
-    public void onResponse(long sentNanos, int doubtMs) {
-        // A slow response counts only if its heartbeat was late too, which makes the controllers extend the session.
-        long roundTripNanos = hasResponse
-                ? Math.min(clock.monotonicNanos() - sentNanos, sentNanos - lastAnsweredNanos)
-                : 0;
-        slowSessionNanos = Math.min(ROUND_TRIPS_PER_SESSION * roundTripNanos,
-                TimeUnit.MILLISECONDS.toNanos(MAX_SLOW_SESSION_MS));
-        lastAnsweredNanos = sentNanos;
-        sessionStartNanos = sentNanos - TimeUnit.MILLISECONDS.toNanos(doubtMs);
-        hasResponse = true;
+    /** @param sentNanos when the heartbeat was sent, by the monotonic clock */
+    public void onResponse(long sentNanos, LeaseTerms terms) {
+        Confirmation before = last;
+        last = new Confirmation(sentNanos, terms);
+        // A slow response counts only if its heartbeat was late too, which the controller has noticed as well.
+        if (before != null)
+            allowance.onHeartbeat(Math.min(msSince(sentNanos), msSince(before.sentNanos) - msSince(sentNanos))
+                    - LeaseTerms.longestIntervalMs((int) sessionMs()));
         fetchOverdueNanos.clear();
         lastFetchNanos.clear();
         redirected.clear();
     }
 
+    private long msSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - nanos);
+    }
+
+    LeaseTerms terms() {
+        Confirmation known = last;
+        return known == null ? LeaseTerms.NONE : known.terms;
+    }
+
+    private long sessionMs() {
+        int toldMs = terms().sessionMs();
+        return toldMs == LeaseTerms.UNKNOWN ? configuredSessionMs : toldMs;
+    }
+
+    int allowanceMs() {
+        return allowance.ms();
+    }
+
+    // ---- the lease
+
+    /**
+     * Returns whether no controller can have replaced a leader of this broker without its image showing that. A newly
+     * elected controller gives every broker at least half a session.
+     *
+     * @param metadataOffset the end offset of that image
+     * @param delayMs the leader's {@code leader.failover.delay.ms}
+     */
+    boolean holdsLease(long metadataOffset, int delayMs) {
+        Confirmation known = last;
+        return known == null || (msSince(known.sentNanos) + known.terms.doubtMs() <= sessionMs() / 2 + delayMs
+                && metadataOffset >= known.terms.metadataOffset());
+    }
+
+    /** Returns whether half of the time is over after which any controller may fence this broker. */
+    boolean mayLackElections() {
+        return !holdsLease(Long.MAX_VALUE, 0);
+    }
+
+    /** As {@link #mayLackElections}, but false as long as the allowance explains the delay. */
+    boolean mayBeCutOff() {
+        return !holdsLease(Long.MAX_VALUE, allowanceMs());
+    }
+
+    /** Returns after how long a silence the controllers have elected other leaders. */
+    long replacedAfterMs() {
+        return sessionMs() + TAKE_OVER_MS + allowanceMs();
+    }
+
+    /** Returns whether the controllers may have fenced this broker and elected other leaders by now. */
+    public boolean isSessionExpired() {
+        long silentMs = silentMs();
+        return silentMs > sessionMs() && silentMs > replacedAfterMs();
+    }
+
+    /**
+     * Returns whether the session has expired, and a response may be just about to arrive. That time counts from the first
+     * call, since a broker that was paused has only now begun to ask.
+     */
+    boolean isFindingOut() {
+        Confirmation known = last;
+        if (known == null || !isSessionExpired())
+            return false;
+        if (expiryNoticedNanos < known.sentNanos)
+            expiryNoticedNanos = clock.monotonicNanos();
+        return msSince(expiryNoticedNanos) < FIND_OUT_MS;
+    }
+
+    /**
+     * Returns whether they have answered a request that was sent at this time or later; true before their first
+     * response.
+     *
+     * @param sinceMs in milliseconds of the monotonic clock
+     */
+    boolean hasAnsweredSince(long sinceMs) {
+        Confirmation known = last;
+        return known == null || TimeUnit.NANOSECONDS.toMillis(known.sentNanos) >= sinceMs;
+    }
+
+    /** Returns for how many milliseconds the controllers have not answered; -1 before their first response. */
+    long silentMs() {
+        Confirmation known = last;
+        return known == null ? -1 : msSince(known.sentNanos);
+    }
+
+    /** As {@link #silentMs}, but 0 as long as the session and the allowance cover the silence. */
+    long unexplainedSilenceMs() {
+        long silentMs = silentMs();
+        return silentMs > sessionMs() + allowanceMs() ? silentMs : Math.min(silentMs, 0);
+    }
+
+    // ---- the followers during a silence
+
     /** Records the fetch of a follower, which sends the next one once this has waited for {@code maxWaitMs}. */
     void onFollowerFetch(int brokerId, int maxWaitMs) {
-        if (!isSessionHalfOver())
+        if (silentMs() <= sessionMs() / 2)
             return;
         lastFetchNanos.put(brokerId, clock.monotonicNanos());
         if (isLongSilent())
             fetchOverdueNanos.merge(brokerId,
-                    clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs) + expiresAfterNanos,
+                    clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs + sessionMs() + TAKE_OVER_MS),
                     Math::max);
     }
 
@@ -105,9 +178,9 @@ public final class ControllerContact {
      * @param fetchWaitMs how long the fetch of an idle follower waits
      */
     boolean hasLostFollower(int brokerId, int fetchWaitMs) {
-        long lastNanos = lastFetchNanos.getOrDefault(brokerId, lastAnsweredNanos + halfSessionNanos);
-        long allowedNanos = TimeUnit.MILLISECONDS.toNanos(fetchWaitMs) + halfSessionNanos;
-        return clock.monotonicNanos() - lastNanos > allowedNanos && isSessionExpired();
+        Long fetchedNanos = lastFetchNanos.get(brokerId);
+        long absentMs = fetchedNanos == null ? silentMs() - sessionMs() / 2 : msSince(fetchedNanos);
+        return absentMs > fetchWaitMs + sessionMs() / 2 && isSessionExpired();
     }
 
     /** Returns the modifiable set of partitions whose clients were sent away; each response empties it. */
@@ -117,52 +190,6 @@ public final class ControllerContact {
 
     /** Returns whether the session expired so long ago that the followers would have learned of a fencing. */
     boolean isLongSilent() {
-        return hasResponse && clock.monotonicNanos() - lastAnsweredNanos > 2 * expiresAfterNanos;
-    }
-
-    /**
-     * Returns whether they have answered a request that was sent at this time or later; true before their first
-     * response.
-     *
-     * @param sinceMs in milliseconds of the monotonic clock
-     */
-    boolean hasAnsweredSince(long sinceMs) {
-        return !hasResponse || TimeUnit.NANOSECONDS.toMillis(lastAnsweredNanos) >= sinceMs;
-    }
-
-    /** Returns for how many milliseconds the controllers have not answered; -1 before their first response. */
-    long silentMs() {
-        return hasResponse ? TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - lastAnsweredNanos) : -1;
-    }
-
-    /** Returns whether half of the time is over after which the controllers may fence this broker. */
-    boolean isSessionHalfOver() {
-        return hasResponse && clock.monotonicNanos() - lastAnsweredNanos > halfSessionNanos;
-    }
-
-    /** As {@link #isSessionHalfOver}, but also while a controller responds that may have been replaced. */
-    boolean mayLackElections() {
-        return hasResponse && clock.monotonicNanos() - sessionStartNanos > halfSessionNanos;
-    }
-
-    /** As {@link #mayLackElections}, but false as long as steadily slow heartbeats explain the delay. */
-    boolean mayBeCutOff() {
-        return mayLackElections() && clock.monotonicNanos() - sessionStartNanos > slowSessionNanos;
-    }
-
-    /** As {@link #silentMs}, but 0 as long as steadily slow heartbeats explain the silence. */
-    long unexplainedSilenceMs() {
-        return hasResponse && clock.monotonicNanos() - lastAnsweredNanos <= slowSessionNanos ? 0 : silentMs();
-    }
-
-    /** Returns whether the controllers may have fenced this broker and elected other leaders by now. */
-    public boolean isSessionExpired() {
-        long silentNanos = clock.monotonicNanos() - lastAnsweredNanos;
-        return hasResponse && silentNanos > Math.max(expiresAfterNanos, slowSessionNanos)
-                && silentNanos > expiresAfterNanos + TimeUnit.MILLISECONDS.toNanos(congestionMs());
-    }
-
-    int congestionMs() {
-        return congestionMs.getAsInt();
+        return silentMs() > 2 * (sessionMs() + TAKE_OVER_MS);
     }
 }

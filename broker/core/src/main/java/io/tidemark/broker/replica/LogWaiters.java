@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,67 +14,56 @@ import org.apache.kafka.common.TopicIdPartition;
  * their number. Owned by the shard.
  */
 final class LogWaiters {
-    /** Less than the 30 s after which clients give a request up, and may send it again. */
-    static final int MAX_WAIT_MS = 20_000;
-    /** A write without acks is lost when it stops waiting, so it waits for as long as a stalled leader keeps its topic. */
-    static final int MAX_WAIT_WITHOUT_ACKS_MS = 300_000;
     static final int CHECK_INTERVAL_MS = 100;
 
-    private record Key(TopicIdPartition partition, boolean hasAcks) {
-        int maxWaitMs() {
-            return hasAcks ? MAX_WAIT_MS : MAX_WAIT_WITHOUT_ACKS_MS;
-        }
-    }
+    private record WaitingWrite(long deadlineMs, Runnable next) {}
 
     private final Shard shard;
+    private final Clock clock;
     private final Predicate<TopicIdPartition> isExpected;
-    private final Map<Key, WaitingWrites> waiting = new HashMap<>();
+    private final Map<TopicIdPartition, List<WaitingWrite>> waiting = new HashMap<>();
+    private boolean isCheckScheduled;
 
     /** @param isExpected whether this broker is to lead a partition whose log is not open yet */
-    LogWaiters(Shard shard, Predicate<TopicIdPartition> isExpected) {
+    LogWaiters(Shard shard, Clock clock, Predicate<TopicIdPartition> isExpected) {
         this.shard = shard;
+        this.clock = clock;
         this.isExpected = isExpected;
     }
 
     /** As {@link ShardReplicas#awaitLog}. */
-    boolean add(TopicIdPartition partition, boolean hasAcks, Runnable write) {
+    boolean add(TopicIdPartition partition, long deadlineMs, Runnable write) {
         if (!isExpected.test(partition))
             return false;
-        waiting.computeIfAbsent(new Key(partition, hasAcks), WaitingWrites::new).writes.add(write);
+        waiting.computeIfAbsent(partition, _ -> new ArrayList<>()).add(new WaitingWrite(deadlineMs, write));
+        scheduleCheck();
         return true;
     }
 
     /** Runs the writes of a partition at once, so that no later one overtakes them. */
     void release(TopicIdPartition partition) {
-        release(new Key(partition, true));
-        release(new Key(partition, false));
+        List<WaitingWrite> released = waiting.remove(partition);
+        if (released != null)
+            released.forEach(each -> each.next.run());
     }
 
-    private void release(Key key) {
-        WaitingWrites released = waiting.remove(key);
-        if (released == null)
-            return;
-        released.timer.cancel();
-        released.writes.forEach(Runnable::run);
+    private void scheduleCheck() {
+        if (!isCheckScheduled && !waiting.isEmpty()) {
+            isCheckScheduled = true;
+            shard.schedule(CHECK_INTERVAL_MS, this::check);
+        }
     }
 
-    private final class WaitingWrites {
-        private final Key key;
-        private final List<Runnable> writes = new ArrayList<>();
-        private Shard.Timer timer;
-        private int waitedMs;
-
-        WaitingWrites(Key key) {
-            this.key = key;
-            timer = shard.schedule(CHECK_INTERVAL_MS, this::check);
-        }
-
-        private void check() {
-            waitedMs += CHECK_INTERVAL_MS;
-            if (waitedMs < key.maxWaitMs() && isExpected.test(key.partition()))
-                timer = shard.schedule(CHECK_INTERVAL_MS, this::check);
-            else
-                release(key);
-        }
+    private void check() {
+        isCheckScheduled = false;
+        long nowMs = clock.monotonicMs();
+        List<WaitingWrite> over = new ArrayList<>();
+        waiting.forEach((partition, writes) -> {
+            boolean isInVain = !isExpected.test(partition);
+            writes.removeIf(each -> (isInVain || each.deadlineMs <= nowMs) && over.add(each));
+        });
+        waiting.values().removeIf(List::isEmpty);
+        scheduleCheck();
+        over.forEach(each -> each.next.run());
     }
 }

@@ -1,15 +1,13 @@
 package io.tidemark.broker.replica;
 
-import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.metadata.record.AsyncTopics;
-import io.tidemark.controller.call.AsyncTopicsField;
+import io.tidemark.controller.call.FailoverDelays;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.request.ConsumerLocation;
 import java.util.Set;
@@ -17,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +25,6 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     private final NodeConfig node;
     private final @Nullable ControllerContact contact;
     private final Set<TopicIdPartition> staleLeaders = ConcurrentHashMap.newKeySet();
-    private final RecentAsyncWrites asyncWrites = new RecentAsyncWrites();
-    private final PauseDetector pauses = new PauseDetector();
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile TopicSettings settings;
     private volatile long stuckMs;
@@ -77,8 +72,35 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     }
 
     @Override
-    public int congestionMs() {
-        return contact == null ? 0 : contact.congestionMs();
+    public int allowanceMs() {
+        return contact == null ? 0 : contact.allowanceMs();
+    }
+
+    @Override
+    public boolean holdsLease(TopicIdPartition partition) {
+        return holdsLease(partition.topic());
+    }
+
+    private boolean holdsLease(String topic) {
+        long offset = image.endOffset();
+        return contact == null || contact.holdsLease(offset, 0) || contact.holdsLease(offset, failoverDelayMs(topic));
+    }
+
+    @Override
+    public long replacedAfterMs(TopicIdPartition partition) {
+        return contact == null ? Integer.MAX_VALUE : contact.replacedAfterMs() + failoverDelayMs(partition.topic());
+    }
+
+    /** A controller that tells no terms knows no delays either. */
+    private int failoverDelayMs(String topic) {
+        LeaseTerms terms = contact == null ? LeaseTerms.NONE : contact.terms();
+        return terms.sessionMs() == LeaseTerms.UNKNOWN ? 0
+                : new FailoverDelays(image, terms.failoverDelayMs()).ofTopic(topic);
+    }
+
+    /** Returns whether this image may have lost its leaders, and the controllers may be just about to say so. */
+    public boolean isFindingOut() {
+        return contact != null && contact.isFindingOut() && !hasStaleLeaders();
     }
 
     @Override
@@ -89,16 +111,6 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     /** As {@link #mayLackElections}, unless the controllers are only distant. */
     public boolean mayBeCutOff() {
         return contact != null && contact.mayBeCutOff();
-    }
-
-    @Override
-    public boolean wasPaused(long withinMs, long nowMs) {
-        return pauses.wasPaused(withinMs, nowMs);
-    }
-
-    /** Records that this process is not paused. Called several times a second. */
-    public void reportRunning(long nowMs) {
-        pauses.reportRunning(nowMs);
     }
 
     /** Records that a follower's fetch has arrived, which may wait for {@code maxWaitMs}. */
@@ -141,7 +153,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     @Override
     public boolean redirectIfIsolated(TopicIdPartition partition) {
         if (contact == null || !contact.isSessionExpired() || !isIsolatedLeaderOf(partition)
-                || survivesShortOutage(partition))
+                || contact.silentMs() <= replacedAfterMs(partition))
             return false;
         contact.redirected().add(partition);
         return true;
@@ -191,70 +203,6 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     }
 
     @Override
-    public void reportAsyncWrite(TopicIdPartition partition, long nowMs) {
-        asyncWrites.record(partition.topicId(), nowMs);
-    }
-
-    /**
-     * As {@link #reportAsyncWrite}, for a write that has yet to reach its partition's shard. That may be stuck, or get stuck
-     * in this write. Only a topic's first write has an effect.
-     */
-    public void announceAsyncWrite(TopicIdPartition partition, long nowMs) {
-        if (asyncWrites.covers(partition.topicId(), nowMs))
-            return;
-        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
-        if (known != null && known.leader() == node.nodeId() && known.replicas().size() > 1)
-            reportAsyncWrite(partition, nowMs);
-    }
-
-    /** Returns whether a shard is stuck, and the controllers do not know the topic as async. */
-    public boolean mayLoseLeadershipOf(Uuid topicId) {
-        return stuckMs != 0 && !image.brokers().isAsyncTopic(topicId);
-    }
-
-    @Override
-    public boolean awaitsAsyncTopic(TopicIdPartition partition) {
-        return contact != null && !contact.isSessionExpired() && hasDefaultSession()
-                && AsyncTopicsField.isSupported(image) && !image.brokers().isAsyncTopic(partition.topicId());
-    }
-
-    @Override
-    public boolean survivesShortOutage(TopicIdPartition partition) {
-        return keepsLeadershipOf(partition.topicId());
-    }
-
-    /** As {@link #survivesShortOutage}, for the partitions of a topic that this broker leads. */
-    public boolean keepsLeadershipOf(Uuid topicId) {
-        return image.brokers().isAsyncTopic(topicId)
-                && controllerSilentMs() < AsyncTopicsField.SESSION_MS + ControllerContact.TAKE_OVER_MS
-                && hasDefaultSession();
-    }
-
-    private boolean hasDefaultSession() {
-        return node.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) == ConfigSource.DEFAULT_CONFIG;
-    }
-
-    @Override
-    public void reportBacklog(TopicIdPartition partition, long nowMs) {
-        asyncWrites.recordBacklog(partition.topicId(), nowMs);
-    }
-
-    /** Returns whether a leader of any of the {@link #asyncTopics} has recently reported a backlog. */
-    public boolean hasAsyncBacklog(long nowMs) {
-        return asyncWrites.hasBacklog(nowMs);
-    }
-
-    /** Returns whether a topic is among the {@link #asyncTopics}. */
-    public boolean hasAsyncWrites(Uuid topicId, long nowMs) {
-        return asyncWrites.covers(topicId, nowMs);
-    }
-
-    /** Returns the topics whose leaders on this broker have recently reported such a write. */
-    public AsyncTopics asyncTopics(long nowMs) {
-        return asyncWrites.topics(nowMs);
-    }
-
-    @Override
     public void reportStaleLeader(TopicIdPartition partition, boolean isDoubted) {
         if (isDoubted)
             staleLeaders.add(partition);
@@ -280,6 +228,17 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
         return staleLeaders.contains(id) || (redirected().contains(id) && isIsolatedLeaderOf(id));
     }
 
+    /**
+     * Returns whether a partition's clients are better off with another broker. Once any leader here is stale, that holds
+     * for all that have no lease, also for those without a waiting writer.
+     */
+    public boolean isProbablyReplaced(TopicImage topic, int partition) {
+        if (staleLeaders.isEmpty() && redirected().isEmpty())
+            return false;
+        return isLeaderStale(topic, partition) || (topic.partitions().get(partition).leader() == node.nodeId()
+                && hasStaleLeaders() && !holdsLease(topic.name()));
+    }
+
     @Override
     public boolean mayJoinIsr(int brokerId, long brokerEpoch) {
         BrokerImage broker = image.brokers().broker(brokerId);
@@ -296,12 +255,6 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     public boolean isAdding(TopicIdPartition partition, int brokerId) {
         PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
         return known != null && known.addingReplicas().contains(brokerId);
-    }
-
-    @Override
-    public boolean isLeaving(TopicIdPartition partition) {
-        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
-        return known != null && known.removingReplicas().contains(node.nodeId());
     }
 
     @Override

@@ -20,8 +20,6 @@ import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogStore;
-import io.tidemark.replication.flow.WriterRecovery;
-import io.tidemark.replication.isr.FollowerDistances;
 import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.Mirroring;
@@ -97,8 +95,6 @@ public final class ReplicaHost {
     private final PreferredDirectories preferred;
     private final ReplicationThrottles throttles;
     private final SlowBrokers slowBrokers;
-    private final FollowerDistances distances = new FollowerDistances();
-    private final WriterRecovery writerRecovery = new WriterRecovery();
     private final AtomicBoolean isCheckpointing = new AtomicBoolean();
     /** Most topics have equal configs, and share one object. */
     private LogConfig lastLogConfig = LogConfig.DEFAULT;
@@ -135,7 +131,7 @@ public final class ReplicaHost {
                                 dependencies.proposals()),
                         dependencies.cache(), dependencies.fetches().apply(index), limits.replication(),
                         throttles)
-                        .with(slowBrokers, distances, writerRecovery)
+                        .with(slowBrokers)
                         .with(dependencies.repairs().apply(index), dependencies.damages()),
                 index);
         return new ShardReplicas(dependencies.store(), queues, context,

@@ -49,7 +49,7 @@ final class ReplicaLifecycle {
         this.context = context;
         this.storage = storage;
         this.periodic = periodic;
-        this.waiters = new LogWaiters(shard, this::isAboutToLead);
+        this.waiters = new LogWaiters(shard, context.clock(), this::isAboutToLead);
     }
 
     /** As {@link ShardReplicas#addLeadershipListener}. */

@@ -93,14 +93,14 @@ public final class ShardReplicas {
 
     /**
      * Lets a write wait if this broker is to lead the partition, and is still opening its log. The write runs when the log is
-     * open, when there is no more reason to wait, or at a limit of {@link LogWaiters}.
+     * open, when there is no more reason to wait, or at its deadline.
      *
-     * @param hasAcks whether its client waits for a response
+     * @param deadlineMs in milliseconds of the monotonic clock
      * @return false if there is nothing to wait for
      */
-    public boolean awaitLog(TopicIdPartition wanted, boolean hasAcks, Runnable write) {
+    public boolean awaitLog(TopicIdPartition wanted, long deadlineMs, Runnable write) {
         shard.requireOwner(this);
-        return lifecycle.waiters().add(wanted, hasAcks, write);
+        return lifecycle.waiters().add(wanted, deadlineMs, write);
     }
 
     /** Returns the counts of what goes through the partitions. */

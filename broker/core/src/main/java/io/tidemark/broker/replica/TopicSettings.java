@@ -75,7 +75,8 @@ public final class TopicSettings {
                 new LogConfig.Acceptance(topic.get(TopicKeys.MAX_MESSAGE_BYTES),
                         topic.get(TopicKeys.MESSAGE_TIMESTAMP_TYPE).equals("LogAppendTime"),
                         topic.get(TopicKeys.MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
-                        topic.get(TopicKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS), recordRules(topic)),
+                        topic.get(TopicKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS), recordRules(topic),
+ topic.requiresAllAcks()),
                 broker.currentValue(LogKeys.PRODUCER_ID_EXPIRATION_MS),
                 topic.get(TopicKeys.FILE_DELETE_DELAY_MS));
         return QuorumRecovery.isUnconfirmed(image) ? config.withoutDeletions() : config;

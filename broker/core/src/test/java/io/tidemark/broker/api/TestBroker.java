@@ -50,11 +50,13 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.common.quota.QuotaKind;
 import io.tidemark.common.quota.RateWindows;
 import io.tidemark.common.tls.NodeTls;
 import io.tidemark.common.wire.BodyCodec;
 import io.tidemark.common.wire.WireLimits;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
@@ -143,7 +145,8 @@ public final class TestBroker implements AutoCloseable {
     /** The other brokers, which are unreachable by default. */
     public volatile Peers peers = (_, _, _, _, callback) -> callback.accept(null);
     public final OpenRequests requests = new OpenRequests();
-    private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE, 1_500, () -> 0);
+    private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE, 1_500,
+ new Allowance(SystemClock.INSTANCE, () -> 0));
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards;
     /** It also accepts the connections. */
@@ -321,12 +324,13 @@ public final class TestBroker implements AutoCloseable {
 
     /** Makes the last response of the controllers a minute old. */
     public void expireSession() {
-        contact.onResponse(SystemClock.INSTANCE.monotonicNanos() - TimeUnit.MINUTES.toNanos(1), 0);
+        contact.onResponse(SystemClock.INSTANCE.monotonicNanos() - TimeUnit.MINUTES.toNanos(1), LeaseTerms.NONE);
     }
 
     /** Lets a controller respond that may have been replaced a minute ago. */
     public void reachDeposedController() {
-        contact.onResponse(SystemClock.INSTANCE.monotonicNanos(), (int) TimeUnit.MINUTES.toMillis(1));
+        contact.onResponse(SystemClock.INSTANCE.monotonicNanos(), 
+new LeaseTerms((int) TimeUnit.MINUTES.toMillis(1), LeaseTerms.UNKNOWN, 0, 0));
     }
 
     /** Sets a quota for each client id. */
@@ -404,10 +408,9 @@ public final class TestBroker implements AutoCloseable {
         images.setReplacedWhileStuck(true);
     }
 
-    /** Closes the connections that a stuck broker closes when it has lost a topic, and keeps its async ones. */
-    public void evictAfterLossOf(Uuid topicId) {
-        network.evict(
-                new ClientEviction(shards.shard(0)::equals, writer -> !writer.hasNewTopic(topicId::equals)));
+    /** Closes the connections that a stuck broker closes when it has lost a leadership. */
+    public void evictClients() {
+        network.evict(new ClientEviction(shards.shard(0)::equals));
     }
 
     public void unblockShard() {

@@ -11,7 +11,6 @@ import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.directory.LogStore;
-import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -63,7 +62,7 @@ class LeaderFetcherTest {
                     this::addressOf, (_, _, _, listener) -> connected(listener),
                     new FetchSettings(MAX_WAIT_MS, 1, MAX_BYTES, MAX_BYTES, 1_000,
                             new FetchSettings.GrowthLimits(MAX_BYTES, MAX_BYTES, MAX_BYTES)),
-                    contact, new ConnectionPace.Group()));
+                    contact));
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final LogStore store = SimulatedReplicas.store(SELF, disk, scheduler.clock(),
             new SeededRandomness(1),

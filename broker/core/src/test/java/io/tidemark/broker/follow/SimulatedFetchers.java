@@ -6,7 +6,6 @@ import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
-import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.sim.SimulatedClock;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
@@ -43,6 +42,6 @@ public final class SimulatedFetchers {
             BrokerAddresses addresses, BiFunction<String, BrokerLink.Listener, RequestLink> connector) {
         return new ShardFetchers(new ShardFetchers.Context(shard, clock, brokerId, brokerEpoch, addresses,
                 (_, host, _, listener) -> connector.apply(host, listener), settings,
-                new LeaderContact(new SimulatedClock()), new ConnectionPace.Group()));
+                new LeaderContact(new SimulatedClock())));
     }
 }

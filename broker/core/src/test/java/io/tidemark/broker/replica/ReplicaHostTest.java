@@ -15,6 +15,7 @@ import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.PartitionChanged;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.Batches;
@@ -70,7 +71,8 @@ class ReplicaHostTest {
         host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")),
                 new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 10, 1), scheduler.clock(), faults,
-                new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000, () -> 0)),
+                new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000,
+ new Allowance(scheduler.clock(), () -> 0))),
                 _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));
     }

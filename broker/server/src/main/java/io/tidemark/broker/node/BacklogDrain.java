@@ -30,7 +30,7 @@ final class BacklogDrain {
 
     private static final Logger LOG = LoggerFactory.getLogger(BacklogDrain.class);
 
-    /** The replicas of the topics that have writers with acks 0 or 1. */
+    /** The replicas of the broker. */
     @FunctionalInterface
     interface Replicas {
         /** Waits for the given time, and then reads them. */
@@ -39,7 +39,8 @@ final class BacklogDrain {
 
     private final Clock clock;
     private final Replicas replicas;
-    private final Map<TopicIdPartition, ReplicaReading> atStart = new HashMap<>();
+    /** Records that are written during the wait do not prolong it. */
+    private final Map<TopicIdPartition, Long> targetOffsets = new HashMap<>();
 
     BacklogDrain(Clock clock, Replicas replicas) {
         this.clock = clock;
@@ -64,7 +65,7 @@ final class BacklogDrain {
     private List<ReplicaReading> drain() throws InterruptedException {
         List<ReplicaReading> behind = replicas.readAfter(0).stream().filter(BacklogDrain::hasBacklog)
                 .toList();
-        behind.forEach(each -> atStart.put(each.id(), each));
+        behind.forEach(each -> targetOffsets.put(each.id(), each.endOffset()));
         long startMs = clock.monotonicMs();
         long progressMs = startMs;
         long nextReportMs = startMs + FIRST_REPORT_MS;
@@ -72,7 +73,7 @@ final class BacklogDrain {
         while (behind.stream().anyMatch(BacklogDrain::canAdvance)) {
             long nowMs = clock.monotonicMs();
             long records = behind.stream().filter(BacklogDrain::canAdvance)
-                    .mapToLong(each -> each.endOffset() - copiedOffset(each)).sum();
+                    .mapToLong(each -> each.endOffset() - each.highWatermark()).sum();
             if (records < leastRecords) {
                 leastRecords = records;
                 progressMs = nowMs;
@@ -80,53 +81,24 @@ final class BacklogDrain {
             if (nowMs - progressMs >= NO_PROGRESS_MS || nowMs - startMs >= TIMEOUT_MS)
                 break;
             if (nowMs >= nextReportMs) {
-                report(behind);
+                LOG.info("Waiting for the followers to copy about {} bytes of {} partitions before stopping",
+                        bytesOf(behind), behind.size());
                 nextReportMs = nowMs + REPORT_INTERVAL_MS;
             }
             behind = replicas.readAfter(POLL_MS).stream().filter(this::isAwaited).toList();
         }
-        return behind.stream().filter(each -> hasBacklog(each) && each.highWatermark() < targetOffset(each))
-                .toList();
-    }
-
-    private void report(List<ReplicaReading> behind) {
-        if (behind.stream().anyMatch(this::hasLostReserve))
-            LOG.info(
-                    "Waiting for followers that have left the ISR to catch up in {} partitions before stopping",
-                    behind.stream().filter(this::hasLostReserve).count());
-        else
-            LOG.info("Waiting for the followers to copy about {} bytes of {} partitions before stopping",
-                    bytesOf(behind), behind.size());
+        return behind;
     }
 
     private boolean isAwaited(ReplicaReading replica) {
-        return (hasBacklog(replica) || hasLostReserve(replica))
-                && copiedOffset(replica) < targetOffset(replica);
-    }
-
-    /** Records that are written during the wait do not prolong it. */
-    private long targetOffset(ReplicaReading replica) {
-        ReplicaReading first = atStart.get(replica.id());
-        return first == null ? Long.MIN_VALUE : first.endOffset();
-    }
-
-    /** The offset up to which the followers that the partition needs after the stop have copied. */
-    private long copiedOffset(ReplicaReading replica) {
-        return hasLostReserve(replica) ? Math.min(replica.highWatermark(), replica.outOfSyncOffset())
-                : replica.highWatermark();
-    }
-
-    /** Returns whether a follower has left the ISR during the wait, without which the stop would halt writes with acks=all. */
-    private boolean hasLostReserve(ReplicaReading replica) {
-        ReplicaReading first = atStart.get(replica.id());
-        return first != null && first.isr() > replica.isr() && replica.isLeader() && !replica.isOffline()
-                && replica.isr() == replica.minIsr() && replica.outOfSyncOffset() >= 0;
+        return hasBacklog(replica)
+                && replica.highWatermark() < targetOffsets.getOrDefault(replica.id(), Long.MIN_VALUE);
     }
 
     /** The successor is a member of the ISR or, if that is too small, a replica that has remained eligible. */
     private static boolean hasBacklog(ReplicaReading replica) {
         return replica.isLeader() && !replica.isOffline() && (replica.isr() > 1 || !canAdvance(replica))
-                && replica.highWatermark() < replica.endOffset();
+                && replica.backpressure().hasUnreplicatedAcks() && replica.highWatermark() < replica.endOffset();
     }
 
     /** Below {@code min.insync.replicas} the high watermark stands still, whatever the followers copy. */

@@ -127,7 +127,8 @@ final class BrokerLogs {
     private static PacedDisk pacedDisk(NodeConfig config, NodeEnvironment environment,
             List<? extends Shard> shards) {
         WriteLimits limits = WriteLimits.of(config.get(LogKeys.LOG_DIR_MAX_DIRTY_BYTES),
-                config.logDirs().size(), shards.size(), config.get(ThreadKeys.NUM_DISK_THREADS));
+                config.logDirs().size(), shards.size(), config.get(ThreadKeys.NUM_DISK_THREADS),
+ config.get(LogKeys.LOG_DIR_QUEUED_WRITES_ENABLE));
         return new PacedDisk(environment.disk(), config.logDirs(), shards, limits, environment.clock(),
                 environment.faults());
     }

@@ -35,7 +35,6 @@ import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StateKind;
-import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.client.BootstrapSearch;
@@ -134,7 +133,7 @@ final class BrokerNode {
         voters = new VoterAddresses(config.voters(), config.bootstrapServers(),
                 config.listeners().controllerNames());
         ControllerContact contact = new ControllerContact(environment.clock(),
-                config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS), RoundTripTimes.OF_NODES::congestionMs);
+                config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS), environment.allowance());
         registration = new BrokerRegistrationState(this::onEpoch, contact);
         images = new MetadataCache(config, contact);
         security = new ConnectionSecurity(tls.listeners(),
@@ -150,7 +149,7 @@ final class BrokerNode {
     }
 
     private ControllerCalls newCalls() {
-        return new AdaptiveTimeouts(connections, environment.clock(), RoundTripTimes.OF_NODES::congestionMs);
+        return new AdaptiveTimeouts(connections, environment.clock(), environment.allowance()::ms);
     }
 
     private RpcTransport transport() {
@@ -245,7 +244,9 @@ final class BrokerNode {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.reportCapacity(reporting::replicaCapacity);
-        created.reportAsyncTopics(() -> images.asyncTopics(environment.clock().monotonicMs()));
+        // A controller on this node measures its timers already.
+        if (!config.roles().contains(NodeConfig.Role.CONTROLLER))
+            environment.allowance().watchTimers(shard());
         StallMonitor monitor = new StallMonitor(environment, progress, logs,
                 reporting.host().pendingOpenings(), images, network);
         stalls = monitor;

@@ -2,6 +2,7 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.client.SessionListener;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -94,8 +95,8 @@ final class BrokerRegistrationState implements SessionListener {
     }
 
     @Override
-    public void onHeartbeatConfirmed(long askedNanos, int doubtMs) {
-        contact.onResponse(askedNanos, doubtMs);
+    public void onHeartbeatConfirmed(long askedNanos, LeaseTerms terms) {
+        contact.onResponse(askedNanos, terms);
     }
 
     @Override

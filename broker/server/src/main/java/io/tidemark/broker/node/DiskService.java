@@ -79,7 +79,7 @@ final class DiskService implements BrokerService {
 
     @Override
     public List<MetricSource> metrics() {
-        return List.of(this::addTo, context.environment().clock()::addTo);
+        return List.of(this::addTo, this::addDirtyBytes, context.environment().clock()::addTo);
     }
 
     private void addTo(MetricPage page) {
@@ -108,6 +108,17 @@ final class DiskService implements BrokerService {
                     : status.fullInMs() == DiskStatus.NEVER ? Double.POSITIVE_INFINITY
                             : TimeUnit.MILLISECONDS.toSeconds(status.fullInMs()),
                     directory);
+        }
+    }
+
+    private void addDirtyBytes(MetricPage page) {
+        MetricFamily dirty = page.gauge("tidemark_disk_dirty_bytes",
+                "Bytes of a log directory that may be only in the page cache.", "directory");
+        MetricFamily limit = page.gauge("tidemark_disk_dirty_limit_bytes",
+                "The dirty bytes at which all writers of a log directory wait.", "directory");
+        for (LogDirectory each : directories) {
+            dirty.add((double) each.writes().dirtyBytes(), each.path().toString());
+            limit.add((double) each.writes().dirtyLimitBytes(), each.path().toString());
         }
     }
 

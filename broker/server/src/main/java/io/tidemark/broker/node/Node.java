@@ -44,7 +44,7 @@ public final class Node {
             config.logDirs().forEach(environment.diskLatency()::addLogDirectory);
         if (config.roles().contains(NodeConfig.Role.CONTROLLER))
             environment.diskLatency().addMetadataLog(RaftSettings.directory(config));
-        monitoring = new NodeMonitoring(environment.diskLatency());
+        monitoring = new NodeMonitoring(environment.diskLatency(), environment.allowance());
     }
 
     /**
@@ -118,6 +118,7 @@ public final class Node {
             return ControllerNode.start(config,
                     new ControllerNode.Environment(environment.disk(), environment.clock(),
                             environment.randomness(), environment.faults(), environment.stop(),
+ environment.allowance(),
                             () -> environment.diskLatency().report(config.nodeId()).toByteString()));
         } catch (IOException | RaftRefused | IdentityRefused e) {
             throw new NodeStartException("Failed to start the controller: " + IoReason.of(e), e);

@@ -9,6 +9,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.common.port.delay.RoundTripTimes;
 
 /**
@@ -23,7 +24,7 @@ import io.tidemark.common.port.delay.RoundTripTimes;
 public record NodeEnvironment(BallastDisk disk, DiskLatency diskLatency, ClusterClock clock,
         Randomness randomness,
         FaultHandler faults,
-        LogLevels logLevels, String version, StopRequest stop) {
+        LogLevels logLevels, String version, StopRequest stop, Allowance allowance) {
     public NodeEnvironment(Disk disk, Clock clock, Randomness randomness, FaultHandler faults,
             LogLevels logLevels, String version, StopRequest stop) {
         this(disk, new DiskLatency(clock), clock, randomness, faults, logLevels, version, stop);
@@ -34,6 +35,6 @@ public record NodeEnvironment(BallastDisk disk, DiskLatency diskLatency, Cluster
             LogLevels logLevels, String version, StopRequest stop) {
         this(new BallastDisk(latency.metered(disk)), latency,
                 new ClusterClock(clock, RoundTripTimes.OF_NODES::congestionMs), randomness, faults,
-                logLevels, version, stop);
+                logLevels, version, stop, new Allowance(clock, RoundTripTimes.OF_NODES::congestionMs));
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.node.ControllerNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,13 +24,15 @@ final class NodeMonitoring {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMonitoring.class);
 
     private final MetricSource disks;
+    private final Allowance allowance;
     private volatile @Nullable BrokerNode broker;
     private volatile @Nullable ControllerNode controller;
     private volatile boolean isServing;
     private @Nullable MonitoringServer server;
 
-    NodeMonitoring(MetricSource disks) {
+    NodeMonitoring(MetricSource disks, Allowance allowance) {
         this.disks = disks;
+        this.allowance = allowance;
     }
 
     /** Starts to respond if the node has a listener for it. Without its port, the node serves clients all the same. */
@@ -67,6 +70,9 @@ final class NodeMonitoring {
         List<MetricSource> sources = new ArrayList<>();
         sources.add(new ProcessMetrics());
         sources.add(disks);
+        sources.add(page -> page.gauge("tidemark_failure_allowance_seconds",
+                "The time that this node adds to the timeouts after which it takes a broker for failed.")
+                .add(allowance.ms() / 1_000.0));
         BrokerNode ofClients = broker;
         if (ofClients != null)
             sources.addAll(ofClients.metrics());

@@ -26,16 +26,13 @@ import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.controller.call.ReplicaCapacityField;
-import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.RepairSource;
 import java.util.ArrayList;
@@ -86,13 +83,11 @@ final class ReplicaService implements BrokerService {
                 environment.randomness(), environment.faults());
         release = new LogRelease(context.shards().all().size());
         leaderContact = new LeaderContact(context.environment().clock());
-        ConnectionPace.Group paces = new ConnectionPace.Group();
         fetchers = context.shards().all().stream()
                 .map(shard -> new ShardFetchers(shard, environment.clock(), context.config(),
                         context.images()::ownBrokerEpoch,
                         context::address,
-                        context.connector(shard, SocketBuffers.ofFollowers(context.config())), leaderContact,
-                        paces))
+                        context.connector(shard, SocketBuffers.ofFollowers(context.config())), leaderContact))
                 .toList();
         repairCalls = context.shards().all().stream().map(this::connect).toList();
         damaged = new DamagedReplicas(context.environment().clock());
@@ -149,24 +144,16 @@ final class ReplicaService implements BrokerService {
     }
 
     /**
-     * Waits for the followers to copy what writers with acks 0 or 1 have sent so far.
+     * Waits for the followers to copy what has been acknowledged with acks 0 or 1 so far.
      *
      * @param fatal ends the wait when it completes
      */
     void drainBacklog(CompletableFuture<?> fatal) throws InterruptedException {
-        Clock clock = context.environment().clock();
-        if (context.images().asyncTopics(clock.monotonicMs()).equals(AsyncTopics.getDefaultInstance()))
-            return;
         CountDownLatch failed = new CountDownLatch(1);
         var _ = fatal.thenRun(failed::countDown);
         ReplicaReadings own = new ReplicaReadings(host, context.images());
-        new BacklogDrain(clock, delayMs -> {
-            if (failed.await(delayMs, TimeUnit.MILLISECONDS))
-                return List.of();
-            return own.take().stream()
-                    .filter(each -> context.images().hasAsyncWrites(each.id().topicId(), clock.monotonicMs()))
-                    .toList();
-        }).await();
+        new BacklogDrain(context.environment().clock(),
+                delayMs -> failed.await(delayMs, TimeUnit.MILLISECONDS) ? List.of() : own.take()).await();
     }
 
     /** Returns what reports the load of the replicas to the controllers. */
@@ -220,7 +207,7 @@ final class ReplicaService implements BrokerService {
     public List<MetricSource> metrics() {
         List<MetricSource> sources = new ArrayList<>(List.of(new PartitionMetrics(host.shards(), readings),
                 new TopicMetrics(host.shards(), context.images()), this::addDirectories,
-                this::addMigrations));
+                this::addMigrations, this::addLease));
         remoteStorage.ifPresent(sources::add);
         return sources;
     }
@@ -229,6 +216,12 @@ final class ReplicaService implements BrokerService {
         page.counter("tidemark_shard_migrations_total",
                 "Replicas that have gone from a busy shard to another one.")
                 .add(host.migrations().count());
+    }
+
+    private void addLease(MetricPage page) {
+        page.gauge("tidemark_lease_held",
+                "Whether the controllers have recently confirmed this broker's leaders.")
+                .add(context.images().mayLackElections() ? 0 : 1);
     }
 
     private void addDirectories(MetricPage page) {

@@ -16,19 +16,20 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.controller.call.StallReport;
+import io.tidemark.controller.call.StalledDirectory;
 import io.tidemark.controller.call.StalledTopic;
 import io.tidemark.controller.client.StallSource;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * its clients. Owned by the shard that applies the metadata.
  */
 final class StallMonitor implements StallSource {
-    /** The most partitions in a report. Those that get another leader make room for the rest. */
+    /** The most partitions of one directory in a report. Those that get another leader make room for the rest. */
     static final int MAX_REPORTED_PARTITIONS = 20_000;
 
     /** Creating many logs at once may show no progress for seconds, even on a healthy disk. */
@@ -78,7 +79,6 @@ final class StallMonitor implements StallSource {
 
     /** Checks the shards from now on. Heartbeats would not do, since they pause while no controller responds. */
     void watchShards(Shard own) {
-        images.reportRunning(clock.monotonicMs());
         network.setAnyShardStuck(shards.check() > 0);
         images.setReplacedWhileStuck(evictions.get() > 0);
         own.schedule(CHECK_INTERVAL_MS, () -> watchShards(own));
@@ -91,38 +91,35 @@ final class StallMonitor implements StallSource {
         images.reportStuckShard(report.getStuckMs());
         if (undrained.get() > 0)
             return null;
-        addStalledDirectories(report);
-        addStalledOpenings(report);
+        addStalls(report);
         probe.lastBegunMs().ifPresent(ms -> report.setProbeAgeMs(clock.monotonicMs() - ms));
-        report.setHasAsyncBacklog(images.hasAsyncBacklog(clock.monotonicMs()));
         return report.setRecentDelayMs(delays.recentDelayMs()).build();
     }
 
-    private void addStalledDirectories(StallReport.Builder report) {
-        for (LogDirectory directory : store.directories()) {
-            long stalledMs = directory.failure() == null ? directory.writes().stalledMs() : 0;
-            delays.observe(stalledMs);
-            if (stalledMs >= StuckShardDetector.MIN_STUCK_MS)
-                keepWorst(report, stalledMs,
-                        store.partitions().stream()
-                                .filter(each -> directory.equals(store.directoryOf(each))));
-        }
+    /** The first stall of a report is the longest one that affects any leaders, or else the longest one. */
+    private void addStalls(StallReport.Builder report) {
+        List<StalledDirectory> stalls = new ArrayList<>();
+        for (LogDirectory directory : store.directories())
+            addIfStalled(stalls, directory.failure() == null ? directory.writes().stalledMs() : 0,
+                    StuckShardDetector.MIN_STUCK_MS,
+                    () -> store.partitions().stream().filter(each -> directory.equals(store.directoryOf(each))));
+        addIfStalled(stalls, openings.stalledMs(), MIN_OPENING_STALL_MS, openings::partitions);
+        if (stalls.isEmpty())
+            return;
+        stalls.sort(Comparator.<StalledDirectory, Boolean>comparing(each -> each.getTopicsCount() > 0)
+                .thenComparingLong(StalledDirectory::getStalledMs).reversed());
+        StalledDirectory worst = stalls.removeFirst();
+        stalls.removeIf(each -> each.getTopicsCount() == 0);
+        report.setDiskStalledMs(worst.getStalledMs()).addAllTopics(worst.getTopicsList())
+                .addAllOtherDirectories(stalls);
     }
 
-    private void addStalledOpenings(StallReport.Builder report) {
-        long stalledMs = openings.stalledMs();
+    private void addIfStalled(List<StalledDirectory> stalls, long stalledMs, long minMs,
+            Supplier<Stream<TopicPartition>> partitions) {
         delays.observe(stalledMs);
-        if (stalledMs >= MIN_OPENING_STALL_MS)
-            keepWorst(report, stalledMs, openings.partitions());
-    }
-
-    /** A report has the longest stall that affects any leaders, or else the longest one. */
-    private void keepWorst(StallReport.Builder report, long stalledMs,
-            Stream<TopicPartition> partitions) {
-        List<StalledTopic> led = leadersAmong(partitions);
-        boolean isAlike = led.isEmpty() == (report.getTopicsCount() == 0);
-        if (isAlike ? stalledMs > report.getDiskStalledMs() : !led.isEmpty())
-            report.setDiskStalledMs(stalledMs).clearTopics().addAllTopics(led);
+        if (stalledMs >= minMs)
+            stalls.add(StalledDirectory.newBuilder().setStalledMs(stalledMs)
+                    .addAllTopics(leadersAmong(partitions.get())).build());
     }
 
     private List<StalledTopic> leadersAmong(Stream<TopicPartition> partitions) {
@@ -159,14 +156,9 @@ final class StallMonitor implements StallSource {
             undrained.incrementAndGet();
             shards.whenDrained(undrained::decrementAndGet);
         }
-        Set<Uuid> moved = movedTopics(delta);
-        if ((isFencing || !moved.isEmpty()) && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
-            evictClients(keepsAsyncTopics(delta.after(), moved), moved);
-    }
-
-    private boolean keepsAsyncTopics(ClusterImage image, Set<Uuid> moved) {
-        return isUnfenced(image) && image.brokers().hasAsyncTopics()
-                && moved.stream().noneMatch(image.brokers()::isAsyncTopic);
+        if ((isFencing || delta.topics().values().stream().anyMatch(this::takesLeadership))
+ && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
+            evictClients();
     }
 
     private boolean isUnfenced(ClusterImage image) {
@@ -174,27 +166,17 @@ final class StallMonitor implements StallSource {
         return self != null && !self.isFenced();
     }
 
-    /** Returns the topics of which this broker has stopped leading a partition. */
-    private Set<Uuid> movedTopics(ClusterDelta delta) {
-        return delta.topics().entrySet().stream().filter(each -> takesLeadership(each.getValue()))
-                .map(Map.Entry::getKey).collect(Collectors.toUnmodifiableSet());
-    }
-
     private boolean takesLeadership(TopicDelta topic) {
         return !topic.isDeleted() && topic.changedPartitions()
                 .anyMatch(each -> leads(topic.before(each)) && !leads(topic.after(each)));
     }
 
-    /** A writer whose first write came too late to keep its topic here would wait for the stuck shard in vain. */
-    private void evictClients(boolean keepsAsyncWriters, Set<Uuid> moved) {
+    private void evictClients() {
         if (!images.isReplacedWhileStuck())
-            LOG.warn("Closing {}, since other brokers have taken over", keepsAsyncWriters
-                    ? "connections, except those of writers with acks 0 or 1 or an old client"
-                    : "all connections");
+            LOG.warn("Closing all connections, since other brokers have taken over");
         images.setReplacedWhileStuck(true);
         network.setAnyShardStuck(true);
-        network.evict(new ClientEviction(shards::isStuck,
-                writer -> keepsAsyncWriters && !writer.hasNewTopic(moved::contains)));
+        network.evict(new ClientEviction(shards::isStuck));
         evictions.incrementAndGet();
         shards.whenDrained(evictions::decrementAndGet);
     }

@@ -75,7 +75,7 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
     }
 
     private static boolean isOutrun(Partition partition) {
-        return partition.backpressure().hasOverrun()
+        return partition.backpressure().hasUnreplicatedAcks()
                 && partition.followers().stream()
                         .anyMatch(each -> each.isFarBehind(partition.log().logEndOffset()));
     }

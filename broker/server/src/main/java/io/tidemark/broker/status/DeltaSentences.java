@@ -64,8 +64,6 @@ record DeltaSentences(ClusterDelta delta, Consumer<String> ofCluster, BiConsumer
             return "registered";
         if (was.isFenced() != is.isFenced())
             return is.isFenced() ? "was fenced" : "was unfenced";
-        if (!is.isInControlledShutdown() && !was.asyncTopics().equals(is.asyncTopics()))
-            return "reported which topics have writers with acks 0 or 1 or an old client";
         return is.isInControlledShutdown() ? "is shutting down" : "changed its registration";
     }
 

@@ -22,6 +22,8 @@ import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.LogEndReport;
 import io.tidemark.controller.decision.partition.AlterPartition;
 import io.tidemark.replication.directory.LogDirectory;
@@ -121,7 +123,8 @@ public final class ClusterBroker {
             shards = Stream.generate(() -> process.shard(name)).limit(world.seed.shardsOf(id)).toList();
             Executor io = process.pool(name + " io", IO_THREADS, MAX_WAITING_IO, world.seed.ioDelayMs());
             store = openLogs();
-            contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs(), () -> 0);
+            contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs(),
+ new Allowance(world.scheduler.clock(), () -> 0));
             images = new MetadataCache(world.configOf(id), contact);
             replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards,
                     new ShardPlacement(id, shards.size(), _ -> 0), store, io,
@@ -257,7 +260,7 @@ public final class ClusterBroker {
             long askedNanos = world.scheduler.clock().monotonicNanos();
             sendToController(() -> {
                 world.controller.heartbeat(id, epoch, endOffset, report, stops, () -> reply(this::stop));
-                reply(() -> contact.onResponse(askedNanos, 0));
+                reply(() -> contact.onResponse(askedNanos, LeaseTerms.NONE));
             });
         }
 

@@ -86,6 +86,16 @@ public final class TopicConfig {
         return get(TopicKeys.MIN_INSYNC_REPLICAS).orElse(half(replicas));
     }
 
+    /** Returns whether {@code min.acks} makes every write one with acks=all. */
+    public boolean requiresAllAcks() {
+        return meansAllAcks(get(TopicKeys.MIN_ACKS));
+    }
+
+    /** Returns whether a value of {@code min.acks} stands for all in-sync replicas. */
+    public static boolean meansAllAcks(String minAcks) {
+        return minAcks.equals("all") || minAcks.equals("-1");
+    }
+
     /** Half of the replicas, rounded up: acknowledged records survive if all others fail. */
     public static int half(int replicas) {
         return (replicas + 1) / 2;

@@ -2,16 +2,15 @@ package io.tidemark.controller.client;
 
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterDelta;
-import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
+import io.tidemark.controller.call.LeaseTerms;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 
 /**
  * A broker's client of the controllers: see the package. There is one per process. Confined to its shard, on which
@@ -65,12 +64,6 @@ public final class ControllerClient {
     public void reportCapacity(IntSupplier replicas) {
         shard.requireOwner(this);
         session.reportCapacity(replicas);
-    }
-
-    /** Keeps the topics with writers that do not wait for replication up to date in the metadata. */
-    public void reportAsyncTopics(Supplier<AsyncTopics> topics) {
-        shard.requireOwner(this);
-        session.reportAsyncTopics(topics);
     }
 
     /** Reports with each heartbeat how well the broker works; to be called before {@link #start}. */
@@ -207,8 +200,8 @@ public final class ControllerClient {
         }
 
         @Override
-        public void onHeartbeatConfirmed(long sentNanos, int doubtMs) {
-            listener.onHeartbeatConfirmed(sentNanos, doubtMs);
+        public void onHeartbeatConfirmed(long sentNanos, LeaseTerms terms) {
+            listener.onHeartbeatConfirmed(sentNanos, terms);
         }
 
         @Override

@@ -3,18 +3,16 @@ package io.tidemark.controller.client;
 import com.google.protobuf.Message;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.wire.MalformedFrame;
-import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
-import io.tidemark.controller.call.LeadershipDoubtField;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.client.SessionState.Registered;
@@ -87,7 +85,6 @@ final class ControllerSession {
     private LogDirectoryStatus logDirectoryStatus = LogDirectoryStatus.NO_FAILURES;
     private DirectoryAssignmentReporter reporter;
     private Supplier<OptionalInt> replicaCapacity = OptionalInt::empty;
-    private Supplier<AsyncTopics> asyncTopics = AsyncTopics::getDefaultInstance;
 
     /**
      * Creates the session of a broker that has not started yet.
@@ -123,10 +120,6 @@ final class ControllerSession {
 
     void reportCapacity(IntSupplier replicas) {
         replicaCapacity = () -> OptionalInt.of(replicas.getAsInt());
-    }
-
-    void reportAsyncTopics(Supplier<AsyncTopics> topics) {
-        asyncTopics = topics;
     }
 
     void reportStalls(StallSource stalls) {
@@ -378,9 +371,6 @@ final class ControllerSession {
                 .setWantFence(!ready || reporter.mustStayFenced())
                 .setWantShutDown(wantShutDown)
                 .setOfflineLogDirs(List.copyOf(offline));
-        AsyncTopics topics = asyncTopics.get();
-        if (AsyncTopicsField.isChange(image, broker.nodeId(), epoch, topics))
-            AsyncTopicsField.add(request, topics);
         LogEndField.add(request, logDirectoryStatus.logEnds());
         ReplicaCapacityField.add(request, replicaCapacity.get());
         return request;
@@ -403,7 +393,7 @@ final class ControllerSession {
             deadlineTimer.cancel();
         }
         if (!response.isFenced())
-            listener.onHeartbeatConfirmed(heartbeats.sentNanos(), LeadershipDoubtField.read(response));
+            listener.onHeartbeatConfirmed(heartbeats.sentNanos(), LeaseTerms.read(response));
         if (state instanceof Registered(long epoch) && !response.isFenced()) {
             enter(new Running(epoch));
             listener.onUnfenced(epoch);

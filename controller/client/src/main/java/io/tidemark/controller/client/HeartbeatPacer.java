@@ -7,6 +7,7 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ final class HeartbeatPacer {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatPacer.class);
 
     private final int nodeId;
-    private final long intervalMs;
+    private final long configuredIntervalMs;
     private final Clock clock;
     private final WatchedCall call;
     private final Backoff backoff;
@@ -45,6 +46,8 @@ final class HeartbeatPacer {
     /** An older controller does not. It fences a stuck broker only if its heartbeats stop. */
     private boolean controllerReadsReports;
     private boolean isCompared;
+    /** Shorter than the configured one if the controller's session requires that. */
+    private long intervalMs;
     private long sentNanos;
     private boolean isUrgent;
 
@@ -56,6 +59,7 @@ final class HeartbeatPacer {
             LongConsumer scheduleNext) {
         this.nodeId = nodeId;
         this.intervalMs = intervalMs;
+        configuredIntervalMs = intervalMs;
         this.clock = clock;
         this.call = call;
         this.backoff = backoff;
@@ -103,6 +107,9 @@ final class HeartbeatPacer {
         try {
             BrokerHeartbeatResponseData answer = KafkaCall.HEARTBEAT.response(response.getBody(),
                     BrokerHeartbeatResponseData.class);
+            int sessionMs = LeaseTerms.read(answer).sessionMs();
+            intervalMs = sessionMs == LeaseTerms.UNKNOWN ? configuredIntervalMs
+                    : Math.min(configuredIntervalMs, LeaseTerms.longestIntervalMs(sessionMs));
             controllerReadsReports = StallFields.isAcknowledged(answer);
             isCompared = StallFields.wantsProbe(answer);
             if (isCompared)

@@ -1,5 +1,7 @@
 package io.tidemark.controller.client;
 
+import io.tidemark.controller.call.LeaseTerms;
+
 /** Receives the events of a broker's session with the controllers, on the broker's shard. Must not block or throw. */
 public interface SessionListener {
     /**
@@ -19,10 +21,9 @@ public interface SessionListener {
      * Called when the active controller has responded to a heartbeat with the broker unfenced.
      *
      * @param sentNanos when the heartbeat was sent, by the monotonic clock: no controller fences the broker within a
-     *     session timeout from then on
-     * @param doubtMs for how long another controller may have been active, for which that time counts from so much earlier
+     *     session timeout from then on, unless the terms say otherwise
      */
-    default void onHeartbeatConfirmed(long sentNanos, int doubtMs) {}
+    default void onHeartbeatConfirmed(long sentNanos, LeaseTerms terms) {}
 
     /** Called when the broker was fenced. */
     void onFenced(long brokerEpoch);

@@ -21,6 +21,7 @@ final class BrokerHeartbeatState {
     private long mustReach;
     private boolean hadContact;
     private boolean isExtended;
+    private long expiredNanos;
     private @Nullable CallerConnection connection;
 
     BrokerHeartbeatState(int brokerId, long brokerEpoch, long mustReach, long nowNanos) {
@@ -106,9 +107,20 @@ final class BrokerHeartbeatState {
     }
 
     /** Continues the session after its usual end. Such a silence is an outage, and no sign of a busy machine. */
-    void extendTo(long silenceNanos) {
+    void extend(long nowNanos, long suspectedFromNanos) {
+        if (!isExtended)
+            expiredNanos = nowNanos;
         isExtended = true;
-        suspectedNanos = contactNanos + silenceNanos;
+        suspectedNanos = suspectedFromNanos;
+    }
+
+    boolean isExtended() {
+        return isExtended;
+    }
+
+    /** Returns for how long the session has been continued after its usual end. */
+    long overdueMs(long nowNanos) {
+        return isExtended ? TimeUnit.NANOSECONDS.toMillis(nowNanos - expiredNanos) : 0;
     }
 
     /** @param fromNanos is in the future if the broker gets more time than its session */

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class BrokerHeartbeatTracker {
     private final long timeoutNanos;
     private final long confirmNanos;
-    private final IntToLongFunction extraNanos;
+    private final LongSupplier extraNanos;
 
     /** By broker id; the one with the oldest contact comes first. */
     private final SequencedMap<Integer, BrokerHeartbeatState> byContact = new LinkedHashMap<>();
@@ -32,9 +32,9 @@ final class BrokerHeartbeatTracker {
      * @param timeoutNanos a broker without contact for so long is suspected
      * @param confirmNanos the session ends if there is still no contact so long after the suspicion: this process
      *     itself may have been paused, with the brokers' heartbeats unread
-     * @param extraNanos the time that a broker gets beyond the timeout, by its id
+     * @param extraNanos the time that every broker gets beyond the timeout
      */
-    BrokerHeartbeatTracker(long timeoutNanos, long confirmNanos, IntToLongFunction extraNanos) {
+    BrokerHeartbeatTracker(long timeoutNanos, long confirmNanos, LongSupplier extraNanos) {
         this.extraNanos = extraNanos;
         this.timeoutNanos = timeoutNanos;
         this.confirmNanos = confirmNanos;
@@ -75,17 +75,17 @@ final class BrokerHeartbeatTracker {
         state.onContact(by, nowNanos);
     }
 
-    /** Continues a session that has just expired, until its broker has been without contact for a longer time. */
-    void extend(BrokerHeartbeatState expired, long longerNanos) {
-        expired.extendTo(longerNanos);
+    /** Continues a session that has just expired, so that it expires again at a later time. */
+    void extend(BrokerHeartbeatState expired, long nowNanos, long untilNanos) {
+        expired.extend(nowNanos, untilNanos - confirmNanos);
         byContact.putFirst(expired.brokerId(), expired);
     }
 
     /** Returns the ids of the brokers that are not overdue. */
     Set<Integer> responsive(long nowNanos) {
         return byContact.values().stream()
-                .filter(each -> nowNanos - each.contactNanos() < timeoutNanos
-                        + extraNanos.applyAsLong(each.brokerId()))
+                .filter(each -> !each.isExtended()
+ && nowNanos - each.contactNanos() < timeoutNanos + extraNanos.getAsLong())
                 .map(BrokerHeartbeatState::brokerId).collect(Collectors.toSet());
     }
 
@@ -121,13 +121,13 @@ final class BrokerHeartbeatTracker {
             if (nowNanos - each.contactNanos() < timeoutNanos)
                 break;
             if (!each.isSuspected()) {
-                each.suspect(nowNanos + extraNanos.applyAsLong(each.brokerId()));
+                each.suspect(nowNanos + extraNanos.getAsLong());
                 continue;
             }
             if (nowNanos - each.suspectedNanos() < confirmNanos)
                 continue;
             // The cause of a silence, such as congestion, may have been measured only since the suspicion.
-            long endNanos = each.contactNanos() + timeoutNanos + extraNanos.applyAsLong(each.brokerId());
+            long endNanos = each.contactNanos() + timeoutNanos + extraNanos.getAsLong();
             if (endNanos > nowNanos) {
                 each.suspect(endNanos);
             } else {

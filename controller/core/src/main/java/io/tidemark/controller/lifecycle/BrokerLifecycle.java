@@ -1,14 +1,13 @@
 package io.tidemark.controller.lifecycle;
 
-import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.PeriodicSweep;
 import io.tidemark.controller.active.QuorumController;
@@ -21,6 +20,7 @@ import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
@@ -54,35 +54,34 @@ public final class BrokerLifecycle implements ControllerActivationListener {
      * @param config the configuration of the controller's node
      * @param port probes the ports of brokers that may be gone
      * @param former the last contact with the previous active controller
-     * @param heartbeatDelayMs how long heartbeats may be delayed, for lack of a processor or by the network
+     * @param allowance is added to every session, and learns of late heartbeats
+     * @param hasLostMajority whether this controller is probably cut off, and misses heartbeats for that reason
      * @param doubtMs for how long another controller may have been active without this one knowing
      */
     public BrokerLifecycle(Shard shard, Clock clock, NodeConfig config, QuorumController controller,
-            PortProbe port, FormerController former, IntSupplier heartbeatDelayMs, IntSupplier doubtMs) {
+            PortProbe port, FormerController former, Allowance allowance, BooleanSupplier hasLostMajority,
+ IntSupplier doubtMs) {
         this.shard = shard;
         this.controller = controller;
-        int sessionMs = config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
-        BrokerPatience patience = new BrokerPatience(clock, sessionMs,
-                config.source(QuorumKeys.BROKER_SESSION_TIMEOUT_MS) != ConfigSource.DEFAULT_CONFIG,
-                config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS), heartbeatDelayMs);
+        SessionTimes times = new SessionTimes(config, allowance, hasLostMajority, doubtMs);
+        BrokerReturns returns = new BrokerReturns(clock);
         tracker = new BrokerHeartbeatTracker(
-                TimeUnit.MILLISECONDS.toNanos(sessionMs),
+                TimeUnit.MILLISECONDS.toNanos(times.sessionMs()),
                 TimeUnit.MILLISECONDS.toNanos(Fencing.SUSPICION_MS),
-                id -> TimeUnit.MILLISECONDS.toNanos(patience.extraMs(id)));
+                () -> TimeUnit.MILLISECONDS.toNanos(times.extraMs()));
         sweeps = new BrokerSweeps(controller);
         fencing = new Fencing(shard, clock, controller, tracker, sweeps,
-                new PortProbeQueue(port, config.listeners().interBroker()), former, patience);
-        stalls = new StalledBrokers(clock, controller, sweeps, fencing, patience);
+                new PortProbeQueue(port, config.listeners().interBroker()), former, times, returns);
+        stalls = new StalledBrokers(clock, controller, sweeps, fencing, times, returns);
         registrations = new Registrations(clock, controller, tracker, sweeps, fencing);
         logEnds = new LogEndReports(shard, clock, controller::newest, this::electLeaders);
         heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations, logEnds,
-                stalls, doubtMs);
+                stalls, times);
         rebalancesLeaders = config.get(ReplicationKeys.AUTO_LEADER_REBALANCE_ENABLE);
         long intervalMs = TimeUnit.SECONDS
                 .toMillis(config.get(ReplicationKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS));
         rebalance = new PeriodicSweep(shard, controller, intervalMs,
-                new LeaderRebalance(controller::newest, patience, stalls, intervalMs, config.source(
-                        ReplicationKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS) != ConfigSource.DEFAULT_CONFIG));
+                new LeaderRebalance(controller::newest, returns, stalls, intervalMs));
     }
 
     /**
@@ -94,6 +93,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         controller.use(logEnds);
         controller.limitBy(heartbeats::capacityOf);
         controller.avoid(stalls::outperformed);
+        sweeps.onActive(image);
         fencing.begin(image);
         controller.start(UncleanElectionSweep.ofAllTopics(), Set.of(), _ -> {});
         if (rebalancesLeaders)

@@ -4,6 +4,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.decision.Sweep;
+import io.tidemark.controller.call.LeaseTerms;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,11 @@ final class BrokerSweeps {
         Set<Integer> leaving(int brokerId) {
             return leaves ? Set.of(brokerId) : Set.of();
         }
+
+        /** Returns whether it takes leaders from a broker that has not asked for that. */
+        boolean replacesLeaders() {
+            return this == RELIEVE || this == FENCE;
+        }
     }
 
     /** A running sweep, and what to run when another one replaces it. */
@@ -38,6 +44,9 @@ final class BrokerSweeps {
 
     private final QuorumController controller;
     private final Map<Integer, Running> running = new HashMap<>();
+    /** For each broker, the end of the metadata after the last sweep that may have replaced it as a leader. */
+    private final Map<Integer, Long> replacedOffsets = new HashMap<>();
+    private long activeSinceOffset;
 
     BrokerSweeps(QuorumController controller) {
         this.controller = controller;
@@ -48,6 +57,17 @@ final class BrokerSweeps {
     Kind kind(int brokerId) {
         Running entry = running.get(brokerId);
         return entry == null ? null : entry.kind;
+    }
+
+    void onActive(ClusterImage image) {
+        activeSinceOffset = image.endOffset();
+    }
+
+    /** As {@link LeaseTerms#metadataOffset}. No image suffices while leaders are being taken from the broker. */
+    long leaseOffset(int brokerId) {
+        Kind current = kind(brokerId);
+        return current != null && current.replacesLeaders() ? Long.MAX_VALUE
+                : Math.max(activeSinceOffset, replacedOffsets.getOrDefault(brokerId, 0L));
     }
 
     /**
@@ -67,6 +87,8 @@ final class BrokerSweeps {
         running.put(brokerId, entry);
         controller.start(sweep, kind.leaving(brokerId), outcome -> {
             running.remove(brokerId, entry);
+            if (kind.replacesLeaders())
+                replacedOffsets.put(brokerId, controller.newest().endOffset());
             callback.accept(outcome);
         });
         return true;
@@ -82,5 +104,6 @@ final class BrokerSweeps {
     /** Clears the state when this node is no longer active; the controller completes the callbacks. */
     void forget() {
         running.clear();
+        replacedOffsets.clear();
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.active.QuorumController;
+import io.tidemark.controller.call.FailoverDelays;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.controller.decision.partition.FenceBrokerSweep;
 import io.tidemark.controller.decision.partition.SilentBrokerSweep;
@@ -45,13 +46,15 @@ final class Fencing {
     private final BrokerSweeps sweeps;
     private final PortProbeQueue probes;
     private final FormerController former;
-    private final BrokerPatience patience;
+    private final SessionTimes times;
+    private final BrokerReturns returns;
     private Shard.@Nullable Timer nextCheck;
-    private long activeSinceNanos;
 
     Fencing(Shard shard, Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker,
-            BrokerSweeps sweeps, PortProbeQueue probes, FormerController former, BrokerPatience patience) {
-        this.patience = patience;
+            BrokerSweeps sweeps, PortProbeQueue probes, FormerController former, SessionTimes times,
+ BrokerReturns returns) {
+        this.times = times;
+        this.returns = returns;
         this.shard = shard;
         this.clock = clock;
         this.controller = controller;
@@ -68,7 +71,6 @@ final class Fencing {
      */
     void begin(ClusterImage image) {
         long now = clock.monotonicNanos();
-        activeSinceNanos = now;
         List<BrokerImage> silentForLongestFirst = image.brokers().all().stream()
                 .filter(each -> !each.isFenced())
                 .sorted(Comparator.comparingLong(each -> lastContactNanos(each, now))).toList();
@@ -117,35 +119,38 @@ final class Fencing {
     }
 
     /**
-     * Extends the session of a broker with async topics, and moves only its other leaders. If it is merely cut off or
-     * paused, successors would make it truncate records that it has acknowledged.
+     * Continues the session of a broker that may lead topics whose {@code leader.failover.delay.ms} is not over, and moves
+     * only its other leaders. This is repeated when the next delay ends, and after each session, since configs may change.
      *
      * @return false if the broker is to be fenced now
      */
     private boolean deferFencing(BrokerHeartbeatState state) {
         BrokerImage broker = controller.newest().brokers().broker(state.brokerId());
         long now = clock.monotonicNanos();
-        long longerMs = patience.asyncSessionMs(state.contactNanos() <= activeSinceNanos);
-        long longerNanos = TimeUnit.MILLISECONDS.toNanos(longerMs);
-        if (broker == null || !broker.canLead() || !controller.newest().brokers().hasAsyncTopics()
-                || now - state.contactNanos() >= longerNanos)
+        int overdueMs = Math.clamp(state.overdueMs(now), 0, Integer.MAX_VALUE);
+        FailoverDelays delays = times.delaysIn(controller.newest());
+        Integer nextDelayMs = delays.all().higher(overdueMs);
+        if (broker == null || !broker.canLead() || nextDelayMs == null)
             return false;
-        SilentBrokerSweep sweep = new SilentBrokerSweep(broker.id(), state.brokerEpoch(),
-                tracker.responsive(now));
-        tracker.extend(state, longerNanos);
-        patience.onReplaced(broker.id());
-        return sweeps.begin(Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
+        boolean isFirst = !state.isExtended();
+        long waitMs = sweeps.kind(broker.id()) != null ? SUSPICION_MS
+                : Math.min(nextDelayMs - overdueMs, times.sessionMs());
+        tracker.extend(state, now, now + TimeUnit.MILLISECONDS.toNanos(waitMs));
+        returns.onReplaced(broker.id());
+        SilentBrokerSweep sweep = new SilentBrokerSweep(broker.id(), state.brokerEpoch(), tracker.responsive(now),
+                topic -> delays.ofTopic(topic) > overdueMs);
+        var _ = sweeps.begin(Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
             if (outcome instanceof Outcome.Answered)
-                onRelieved(state, sweep.kept(), longerMs);
+                onRelieved(state, sweep.kept(), isFirst);
         });
+        return true;
     }
 
-    private void onRelieved(BrokerHeartbeatState state, int kept, long sessionMs) {
-        if (kept > 0)
-            LOG.info(
-                    "Broker {} is silent; it keeps {} partitions that have writers with acks 0 or 1 or an old client for up to {} ms",
-                    state.brokerId(), kept, sessionMs);
-        else if (state.isSuspected() && state.equals(tracker.find(state.brokerId(), state.brokerEpoch())))
+    private void onRelieved(BrokerHeartbeatState state, int kept, boolean isFirst) {
+        if (kept > 0 && isFirst)
+            LOG.info("Broker {} is silent; it keeps {} partitions until their leader.failover.delay.ms is over",
+                    state.brokerId(), kept);
+        if (kept == 0 && state.isExtended() && state.equals(tracker.find(state.brokerId(), state.brokerEpoch())))
             fenceSilent(state);
     }
 
@@ -208,7 +213,7 @@ final class Fencing {
                     callback.accept(outcome);
                 });
         if (started) {
-            patience.onReplaced(brokerId);
+            returns.onReplaced(brokerId);
             LOG.info("Fencing broker {} with epoch {}, since {}", brokerId, brokerEpoch, why);
         }
         return started;

@@ -2,30 +2,22 @@ package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.record.AsyncTopics;
-import io.tidemark.common.metadata.record.BrokerAsyncTopicsChanged;
-import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.QuorumController;
-import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.CallerConnection;
-import io.tidemark.controller.call.LeadershipDoubtField;
 import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
-import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.ReplicaCapacities;
 import io.tidemark.controller.decision.partition.ControlledShutdownSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -46,7 +38,7 @@ final class Heartbeats {
     private final Registrations registrations;
     private final LogEndReports logEnds;
     private final StalledBrokers stalls;
-    private final IntSupplier doubtMs;
+    private final SessionTimes times;
     private final OfflineLogDirectories offlineLogDirectories;
     private final Map<Integer, Stopping> stopping = new HashMap<>();
 
@@ -55,8 +47,8 @@ final class Heartbeats {
 
     Heartbeats(Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker, BrokerSweeps sweeps,
             Fencing fencing, Registrations registrations, LogEndReports logEnds, StalledBrokers stalls,
-            IntSupplier doubtMs) {
-        this.doubtMs = doubtMs;
+            SessionTimes times) {
+        this.times = times;
         this.stalls = stalls;
         this.logEnds = logEnds;
         this.clock = clock;
@@ -79,33 +71,20 @@ final class Heartbeats {
         } else if (broker.epoch() != request.brokerEpoch() || registrations.isUnderWay(broker.id())) {
             response.setErrorCode(Errors.STALE_BROKER_EPOCH.code());
         } else {
-            stalls.onHeartbeat(broker, report, gapMs(connection, broker));
+            times.onHeartbeat(gapMs(connection, broker));
+            stalls.onHeartbeat(broker, report);
             HeartbeatAction action = onContact(connection, broker, request, response);
             logEnds.onHeartbeat(broker, LogEndField.read(request));
             capacities.put(broker.id(),
                     ReplicaCapacityField.read(request).orElse(ReplicaCapacities.UNLIMITED));
-            AsyncTopicsField.read(request).ifPresent(topics -> store(broker, topics));
             startChange(broker, action);
             offlineLogDirectories.onHeartbeat(broker, request.offlineLogDirs());
             response.setIsFenced(broker.isFenced()).setShouldShutDown(action == HeartbeatAction.SHUT_DOWN);
         }
         if (report != null)
             StallFields.acknowledge(response, stalls.wantsProbes());
-        LeadershipDoubtField.add(response, doubtMs.getAsInt());
+        times.leaseTerms(sweeps.leaseOffset(request.brokerId())).addTo(response);
         callback.accept(new Answered<>(response));
-    }
-
-    /** A failure needs no handling, since the broker repeats the topics until its image has them. */
-    private void store(BrokerImage broker, AsyncTopics topics) {
-        MetadataRecord record = MetadataRecord.newBuilder()
-                .setBrokerAsyncTopicsChanged(BrokerAsyncTopicsChanged
-                        .newBuilder().setBrokerId(broker.id()).setBrokerEpoch(broker.epoch())
-                        .setAsyncTopics(topics))
-                .build();
-        controller.submit((newest, _) -> new ControllerResult<>(
-                AsyncTopicsField.isChange(newest, broker.id(), broker.epoch(), topics) ? List.of(record)
-                        : List.of(),
-                topics), _ -> {});
     }
 
     private long gapMs(CallerConnection connection, BrokerImage broker) {

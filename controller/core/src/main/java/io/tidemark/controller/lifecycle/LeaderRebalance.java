@@ -17,21 +17,18 @@ final class LeaderRebalance implements Supplier<@Nullable Sweep> {
     /** How long a broker that has returned must work first, unless the interval is shorter. */
     static final long STEADY_MS = 10_000;
 
-    private record Checked(long metadataOffset, Set<Integer> steady, Set<Integer> onProbation,
-            Set<Integer> withBacklog) {}
+    private record Checked(long metadataOffset, Set<Integer> steady) {}
 
     private final Supplier<ClusterImage> image;
-    private final BrokerPatience patience;
+    private final BrokerReturns returns;
     private final StalledBrokers stalls;
     private final long steadyMs;
-    private final boolean isIntervalConfigured;
     private @Nullable Checked last;
 
-    LeaderRebalance(Supplier<ClusterImage> image, BrokerPatience patience, StalledBrokers stalls,
-            long intervalMs, boolean isIntervalConfigured) {
-        this.isIntervalConfigured = isIntervalConfigured;
+    LeaderRebalance(Supplier<ClusterImage> image, BrokerReturns returns, StalledBrokers stalls,
+            long intervalMs) {
         this.image = image;
-        this.patience = patience;
+        this.returns = returns;
         this.stalls = stalls;
         steadyMs = Math.min(STEADY_MS, intervalMs);
     }
@@ -41,12 +38,11 @@ final class LeaderRebalance implements Supplier<@Nullable Sweep> {
     public @Nullable Sweep get() {
         Checked now = new Checked(image.get().endOffset(),
                 image.get().brokers().all().stream().map(BrokerImage::id)
-                        .filter(id -> patience.hasWorkedFor(id, steadyMs) && !stalls.isStalled(id))
-                        .collect(Collectors.toSet()),
-                isIntervalConfigured ? Set.of() : patience.onProbation(), stalls.withAsyncBacklog());
+                        .filter(id -> returns.hasWorkedFor(id, steadyMs) && !stalls.isStalled(id))
+                        .collect(Collectors.toSet()));
         if (now.equals(last))
             return null;
         last = now;
-        return new PreferredLeaderSweep(now.steady()::contains, now.onProbation(), now.withBacklog());
+        return new PreferredLeaderSweep(now.steady()::contains);
     }
 }

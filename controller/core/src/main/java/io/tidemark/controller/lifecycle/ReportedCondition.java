@@ -1,6 +1,9 @@
 package io.tidemark.controller.lifecycle;
 
 import io.tidemark.controller.call.StallReport;
+import io.tidemark.controller.call.StalledDirectory;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,24 +21,28 @@ record ReportedCondition(StallReport report, long atMs) {
                 report == null ? StallReport.newBuilder().setProbeAgeMs(0).build() : report, nowMs);
     }
 
-    long stalledMs() {
-        return Math.max(report.getStuckMs(), report.getDiskStalledMs());
+    /** Returns the stalled directories in which the broker leads partitions. */
+    List<StalledDirectory> directories() {
+        StalledDirectory worst = StalledDirectory.newBuilder().setStalledMs(report.getDiskStalledMs())
+                .addAllTopics(report.getTopicsList()).build();
+        return Stream.concat(Stream.of(worst), report.getOtherDirectoriesList().stream())
+                .filter(each -> each.getTopicsCount() > 0).toList();
     }
 
     boolean isStalled() {
-        return stalledMs() > 0;
+        return report.getStuckMs() > 0 || report.getDiskStalledMs() > 0;
     }
 
     /**
      * Returns whether this broker has written to its disks in the second half of another one's stall. Without a probe, an
      * idle follower on a hung disk would look healthy.
      */
-    boolean hasWorkedDuring(ReportedCondition stalled) {
+    boolean hasWorkedDuring(long stalledMs, long untilMs) {
         return !isStalled() && report.hasProbeAgeMs()
-                && atMs - report.getProbeAgeMs() >= stalled.atMs - stalled.stalledMs() / 2;
+                && atMs - report.getProbeAgeMs() >= untilMs - stalledMs / 2;
     }
 
-    boolean isBetterThan(ReportedCondition stalled) {
-        return hasWorkedDuring(stalled) && report.getRecentDelayMs() < stalled.stalledMs() / BETTER_FACTOR;
+    boolean isBetterThan(long stalledMs, long untilMs) {
+        return hasWorkedDuring(stalledMs, untilMs) && report.getRecentDelayMs() < stalledMs / BETTER_FACTOR;
     }
 }

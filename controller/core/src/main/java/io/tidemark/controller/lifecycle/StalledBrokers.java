@@ -4,45 +4,62 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.controller.active.QuorumController;
+import io.tidemark.controller.call.FailoverDelays;
 import io.tidemark.controller.call.StallReport;
+import io.tidemark.controller.call.StalledDirectory;
 import io.tidemark.controller.call.StalledTopic;
 import io.tidemark.controller.decision.partition.StalledBrokerSweep;
 import io.tidemark.controller.decision.partition.StalledBrokerSweep.Successors;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares a broker that reports a stall with the others, and moves its leaders where that helps. One whose shard is stuck is
- * also fenced, once no partition needs it. Owned by the controller's shard; one entry for each broker.
+ * Compares a broker that reports a stall with the others, and moves its leaders where that helps. Each of its directories
+ * is judged by itself. One whose shard is stuck is also fenced, once no partition needs it. Owned by the controller's
+ * shard; one entry for each broker.
  */
 final class StalledBrokers {
     /** After this time a partition gets a better leader even if it is left with fewer than min.insync.replicas. */
-    static final long LASTING_MS = BrokerPatience.MAX_SESSION_MS;
+    static final long LASTING_MS = 9_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(StalledBrokers.class);
+
+    private record ComparedDirectory(List<StalledTopic> topics, Successors successors) {}
 
     /**
      * The inputs of a sweep, which is not repeated until they change.
      *
+     * @param ofStuckShard applies to all partitions outside the directories; null unless a shard has been stuck for too long
      * @param staysUnfenced whether an earlier sweep of this stall has not led to a fencing
      */
-    private record Comparison(Successors successors, boolean isStuck, List<StalledTopic> topics,
-            boolean staysUnfenced, boolean keepsAsyncTopics, long metadataOffset) {
-        Predicate<TopicPartition> stalledPartitions() {
-            Set<TopicPartition> named = new HashSet<>();
-            for (StalledTopic topic : topics)
-                topic.getPartitionsList()
-                        .forEach(each -> named.add(new TopicPartition(topic.getName(), each)));
-            return partition -> isStuck || named.contains(partition);
+    private record Comparison(List<ComparedDirectory> directories, @Nullable Successors ofStuckShard,
+            boolean staysUnfenced, long metadataOffset) {
+        boolean hasBetterBroker() {
+            return Stream.concat(directories.stream().map(ComparedDirectory::successors),
+                    Stream.ofNullable(ofStuckShard)).anyMatch(each -> !each.better().isEmpty());
+        }
+
+        Function<TopicPartition, @Nullable Successors> byPartition() {
+            Map<TopicPartition, Successors> named = new HashMap<>();
+            for (ComparedDirectory directory : directories) {
+                for (StalledTopic topic : directory.topics)
+                    topic.getPartitionsList().forEach(
+                            each -> named.put(new TopicPartition(topic.getName(), each), directory.successors));
+            }
+            return partition -> named.getOrDefault(partition, ofStuckShard);
         }
     }
 
@@ -50,29 +67,29 @@ final class StalledBrokers {
     private final QuorumController controller;
     private final BrokerSweeps sweeps;
     private final Fencing fencing;
-    private final BrokerPatience patience;
+    private final SessionTimes times;
+    private final BrokerReturns returns;
     private final Map<Integer, ReportedCondition> conditions = new HashMap<>();
     private final Map<Integer, Comparison> swept = new HashMap<>();
 
     StalledBrokers(Clock clock, QuorumController controller, BrokerSweeps sweeps, Fencing fencing,
-            BrokerPatience patience) {
+            SessionTimes times, BrokerReturns returns) {
         this.clock = clock;
         this.controller = controller;
         this.sweeps = sweeps;
         this.fencing = fencing;
-        this.patience = patience;
+        this.times = times;
+        this.returns = returns;
     }
 
-    /** @param gapMs the time since the last heartbeat of the same session, or 0 */
-    void onHeartbeat(BrokerImage broker, @Nullable StallReport report, long gapMs) {
+    void onHeartbeat(BrokerImage broker, @Nullable StallReport report) {
         ReportedCondition condition = ReportedCondition.of(report, clock.monotonicMs());
         conditions.put(broker.id(), condition);
-        patience.onHeartbeat(broker, gapMs, condition.isStalled());
+        returns.onHeartbeat(broker, condition.isStalled());
         if (!needsSuccessors(broker.id(), condition))
             swept.remove(broker.id());
-        else if (condition.stalledMs() >= patience.toleratedStallMs(broker.id())
-                && sweeps.kind(broker.id()) == null)
-            compare(broker, condition);
+        else if (sweeps.kind(broker.id()) == null)
+            relieve(broker, condition);
     }
 
     /** Returns whether the brokers are to probe their disks, since one of them may have to be replaced. */
@@ -84,11 +101,6 @@ final class StalledBrokers {
     /** Returns the brokers that have been stalled for too long while others were doing better. */
     Set<Integer> outperformed() {
         return swept.keySet();
-    }
-
-    /** Returns the brokers whose async topics would lose many records at a change of leader. */
-    Set<Integer> withAsyncBacklog() {
-        return brokers(each -> each.report().getHasAsyncBacklog());
     }
 
     boolean isStuck(int brokerId) {
@@ -117,19 +129,13 @@ final class StalledBrokers {
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
-    private void compare(BrokerImage broker, ReportedCondition stalled) {
-        Successors successors = new Successors(brokers(each -> each.hasWorkedDuring(stalled)),
-                brokers(each -> each.isBetterThan(stalled)), stalled.stalledMs() >= LASTING_MS);
-        Comparison comparison = new Comparison(successors,
-                stalled.report().getStuckMs() >= patience.toleratedStallMs(broker.id()),
-                stalled.report().getTopicsList(), swept.containsKey(broker.id()),
-                patience.keepsAsyncTopics(stalled.stalledMs()),
-                controller.newest().endOffset());
-        if (successors.better().isEmpty() || comparison.equals(swept.put(broker.id(), comparison)))
+    private void relieve(BrokerImage broker, ReportedCondition stalled) {
+        FailoverDelays delays = times.delaysIn(controller.newest());
+        Comparison comparison = compare(broker.id(), stalled, delays.all());
+        if (!comparison.hasBetterBroker() || comparison.equals(swept.put(broker.id(), comparison)))
             return;
-        StalledBrokerSweep sweep = new StalledBrokerSweep(broker.id(), broker.epoch(),
-                comparison.stalledPartitions(), successors, comparison.staysUnfenced(),
-                comparison.keepsAsyncTopics());
+        StalledBrokerSweep sweep = new StalledBrokerSweep(broker.id(), broker.epoch(), comparison.byPartition(),
+                delays, comparison.staysUnfenced());
         sweeps.begin(BrokerSweeps.Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
             if (outcome instanceof Outcome.Answered<?>)
                 onSwept(broker, stalled, comparison, sweep);
@@ -138,15 +144,36 @@ final class StalledBrokers {
         });
     }
 
+    private Comparison compare(int brokerId, ReportedCondition stalled, NavigableSet<Integer> delaysMs) {
+        long toleratedMs = times.toleratedStallMs();
+        LongFunction<@Nullable Successors> after = stalledMs -> {
+            Integer expiredDelayMs = delaysMs.floor(Math.clamp(stalledMs - toleratedMs, -1, Integer.MAX_VALUE));
+            return expiredDelayMs == null ? null
+                    : new Successors(brokers(each -> each.hasWorkedDuring(stalledMs, stalled.atMs())),
+                            brokers(each -> each.isBetterThan(stalledMs, stalled.atMs())),
+                            stalledMs >= LASTING_MS, expiredDelayMs);
+        };
+        long stuckMs = stalled.report().getStuckMs();
+        List<ComparedDirectory> directories = new ArrayList<>();
+        for (StalledDirectory each : stalled.directories()) {
+            Successors successors = after.apply(Math.max(stuckMs, each.getStalledMs()));
+            if (successors != null)
+                directories.add(new ComparedDirectory(each.getTopicsList(), successors));
+        }
+        return new Comparison(directories, after.apply(stuckMs), swept.containsKey(brokerId),
+                controller.newest().endOffset());
+    }
+
     private void onSwept(BrokerImage broker, ReportedCondition stalled, Comparison comparison,
             StalledBrokerSweep sweep) {
         if (sweep.moved() > 0) {
-            patience.onReplaced(broker.id());
+            returns.onReplaced(broker.id());
             LOG.warn(
-                    "Moved {} leaders away from broker {}, which has been stalled for {} ms while brokers {} work",
-                    sweep.moved(), broker.id(), stalled.stalledMs(), comparison.successors().working());
+                    "Moved {} leaders away from broker {}, which has been stalled for {} ms while other brokers work",
+                    sweep.moved(), broker.id(),
+                    Math.max(stalled.report().getStuckMs(), stalled.report().getDiskStalledMs()));
         }
-        if (comparison.isStuck() && isStuck(broker.id()) && !sweep.isStillNeeded())
+        if (comparison.ofStuckShard() != null && isStuck(broker.id()) && !sweep.isStillNeeded())
             fencing.fence(broker.id(), broker.epoch(), "one of its shards is stuck", _ -> {});
     }
 
@@ -154,6 +181,6 @@ final class StalledBrokers {
     void forget() {
         conditions.clear();
         swept.clear();
-        patience.forget();
+        returns.forget();
     }
 }

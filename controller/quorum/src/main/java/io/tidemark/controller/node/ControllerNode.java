@@ -24,6 +24,7 @@ import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.common.tls.CertificateMonitor;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.common.tls.StoreExchange;
@@ -105,7 +106,7 @@ public final class ControllerNode implements AutoCloseable {
      * @param slowDisks returns the node's report for brokers, without blocking
      */
     public record Environment(BallastDisk disk, Clock clock, Randomness randomness, FaultHandler faults,
-            StopRequest stop, Supplier<ByteString> slowDisks) {}
+            StopRequest stop, Allowance allowance, Supplier<ByteString> slowDisks) {}
 
     private final ControllerPlugins plugins;
     private final ShardGroup loop;
@@ -243,9 +244,10 @@ public final class ControllerNode implements AutoCloseable {
             MetadataPullService pulls, AutomaticBalance balance) {
         Clock clock = env.clock();
         SlowDiskReports disks = new SlowDiskReports(clock, env.slowDisks());
+        env.allowance().watchTimers(shard());
         BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), clock, config, active,
                 new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos,
-                () -> raft.heartbeatDelayMs(active.committed().quorum().voters().keySet()),
+                env.allowance(), () -> raft.hasLostMajority(active.committed().quorum().voters().keySet()),
                 () -> raft.leadershipDoubtMs(active.committed().quorum().voters().keySet()));
         QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
                 identity, others);

@@ -12,11 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * the term.
  */
 final class MajorityContact {
-    /** The delay of heartbeats that is assumed without a majority. The leader steps down before such a session ends. */
-    static final int HEARTBEAT_DELAY_MS = 3_000;
-
     private final Clock clock;
     private final Map<Integer, Long> responseMs = new ConcurrentHashMap<>();
+    /** When the latest request was sent that each follower has accepted this leader for. */
+    private final Map<Integer, Long> confirmedMs = new ConcurrentHashMap<>();
     private volatile long leadingSinceMs;
 
     MajorityContact(Clock clock) {
@@ -26,23 +25,32 @@ final class MajorityContact {
     void onLeading() {
         leadingSinceMs = clock.monotonicMs();
         responseMs.clear();
+        confirmedMs.clear();
     }
 
-    void onResponse(int follower) {
-        responseMs.put(follower, clock.monotonicMs());
-    }
-
-    /** Returns 0 if a majority of the voters has responded within the time; the leader itself always counts. */
-    int heartbeatDelayMs(int leader, Collection<Integer> voters, long withinMs) {
-        return silentMs(leader, voters) > withinMs ? HEARTBEAT_DELAY_MS : 0;
+    /** @param isOfSameTerm false if the follower has a later leader */
+    void onResponse(int follower, long tookMs, boolean isOfSameTerm) {
+        long nowMs = clock.monotonicMs();
+        responseMs.put(follower, nowMs);
+        if (isOfSameTerm)
+            confirmedMs.merge(follower, nowMs - Math.max(0, tookMs), Math::max);
     }
 
     /** Returns how long ago a majority of the voters last responded; the leader itself always counts. */
     long silentMs(int leader, Collection<Integer> voters) {
+        return ageOfMajority(responseMs, leader, voters);
+    }
+
+    /** Returns how long ago a majority was last known to follow. Responses that are read after a pause prove nothing. */
+    long unconfirmedMs(int leader, Collection<Integer> voters) {
+        return ageOfMajority(confirmedMs, leader, voters);
+    }
+
+    private long ageOfMajority(Map<Integer, Long> timesMs, int leader, Collection<Integer> voters) {
         long nowMs = clock.monotonicMs();
         int dispensable = Math.max(0, voters.size() - 1) / 2;
         return nowMs - voters.stream().filter(each -> each != leader)
-                .mapToLong(each -> responseMs.getOrDefault(each, leadingSinceMs))
+                .mapToLong(each -> timesMs.getOrDefault(each, leadingSinceMs))
                 .sorted().skip(dispensable).findFirst().orElse(nowMs);
     }
 }

@@ -188,8 +188,8 @@ final class RaftMembers implements QuorumMembers, AppendObserver {
             long sentMs, long lastIndexThen) {
         if (progress.size() >= MAX_FOLLOWERS && !progress.containsKey(follower))
             return;
-        majority.onResponse(follower);
         long nowMs = clock.wallMs();
+        majority.onResponse(follower, nowMs - sentMs, response.getTerm() <= request.getTerm());
         long matched = request.getPrevLogIndex() + request.getEntriesCount();
         progress.compute(follower, (_, previous) -> {
             long end = previous == null ? 0 : previous.endOffset();

@@ -209,14 +209,10 @@ public final class RaftNode implements AutoCloseable {
         return order.isFormerLeader(nodeId) ? timers.lastContactNanos() : OptionalLong.empty();
     }
 
-    /**
-     * Returns how long the heartbeats of running brokers may be delayed: this node's threads wait for a processor, the
-     * network is congested, or a majority has not responded to two of JRaft's heartbeats. Usually 0. Safe on any thread.
-     */
-    public int heartbeatDelayMs(Collection<Integer> voters) {
-        return Math.max(timers.slowness().messageDelayMs(),
-                members.majority().heartbeatDelayMs(settings.self().nodeId(), voters,
-                        (long) ElectionTimers.JRAFT_TIMEOUTS * settings.elections().timeoutMs()));
+    /** Returns whether this leader is probably cut off from a majority of the voters. Safe on any thread. */
+    public boolean hasLostMajority(Collection<Integer> voters) {
+        return members.majority().silentMs(settings.self().nodeId(),
+                voters) > (long) ElectionTimers.JRAFT_TIMEOUTS * settings.elections().timeoutMs();
     }
 
     /**
@@ -224,8 +220,8 @@ public final class RaftNode implements AutoCloseable {
      * election timeout after their last contact with a leader. Safe on any thread.
      */
     public int leadershipDoubtMs(Collection<Integer> voters) {
-        long silentMs = members.majority().silentMs(settings.self().nodeId(), voters);
-        return Math.clamp(silentMs - settings.elections().timeoutMs(), 0, Integer.MAX_VALUE);
+        long unconfirmedMs = members.majority().unconfirmedMs(settings.self().nodeId(), voters);
+        return Math.clamp(unconfirmedMs - settings.elections().timeoutMs(), 0, Integer.MAX_VALUE);
     }
 
     /** The voters and their progress. */

@@ -4,6 +4,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.active.ClusterFormation;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.ControllerLimits;
@@ -73,8 +74,8 @@ final class ModelControllerNode implements FaultTarget {
 
         private void serve() {
             BrokerLifecycle lifecycle = new BrokerLifecycle(shard, clock, config, controller,
-                    new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(), () -> 0,
-                    () -> 0);
+                    new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(),
+ new Allowance(clock, () -> 0), () -> false, () -> 0);
             controller.addActivationListener(this);
             controller.addActivationListener(lifecycle);
             controller.addActivationListener(balance);

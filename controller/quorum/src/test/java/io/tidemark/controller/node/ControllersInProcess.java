@@ -11,6 +11,7 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Await;
 import io.tidemark.controller.storage.SegmentLogStorage;
@@ -133,7 +134,7 @@ final class ControllersInProcess {
                 return ControllerNode.start(config,
                         new ControllerNode.Environment(new BallastDisk(OsDisk.INSTANCE),
                                 SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, stop,
-                                ByteString::empty));
+ new Allowance(SystemClock.INSTANCE, () -> 0), ByteString::empty));
             } catch (Exception e) {
                 throw new CompletionException(e);
             }

@@ -200,15 +200,21 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      * @param timestampBeforeMaxMs {@code message.timestamp.before.max.ms}: how far in the past a timestamp may be
      * @param timestampAfterMaxMs {@code message.timestamp.after.max.ms}: how far in the future a timestamp may be
      * @param records the requirements for the records in a batch
+     * @param requiresAllAcks {@code min.acks}: whether every client's batch is treated as one with acks=all
      */
     public record Acceptance(int maxMessageBytes, boolean logAppendTime, long timestampBeforeMaxMs,
-            long timestampAfterMaxMs, RecordRules records) {
+            long timestampAfterMaxMs, RecordRules records, boolean requiresAllAcks) {
         public static final Acceptance DEFAULT = new Acceptance(1_048_588, false, Long.MAX_VALUE, 3_600_000L);
 
         public Acceptance(int maxMessageBytes, boolean logAppendTime, long timestampBeforeMaxMs,
                 long timestampAfterMaxMs) {
             this(maxMessageBytes, logAppendTime, timestampBeforeMaxMs, timestampAfterMaxMs,
                     RecordRules.DEFAULT);
+        }
+
+        public Acceptance(int maxMessageBytes, boolean logAppendTime, long timestampBeforeMaxMs,
+                long timestampAfterMaxMs, RecordRules records) {
+            this(maxMessageBytes, logAppendTime, timestampBeforeMaxMs, timestampAfterMaxMs, records, false);
         }
     }
 

@@ -17,16 +17,6 @@ public interface ProduceListener {
         return false;
     }
 
-    /** Whether the client may lose records when the leader is replaced, although it waits for replication. */
-    default boolean isLostOnFailover() {
-        return false;
-    }
-
-    /** Whether the client can repeat the batch with another leader, without any duplicate or loss. */
-    default boolean isSafeToRetry() {
-        return !isDuplicatedByRetry() && !isLostOnFailover();
-    }
-
     /** Called when the partition no longer uses the batch's buffer, before {@link #answered}. */
     default void recordsDone() {}
 

@@ -5,7 +5,6 @@ package io.tidemark.replication.request;
  *
  * @param leaderEpoch the epoch in which it was appended
  * @param success the result if it is committed
- * @param sinceMs when it began to wait for replication, by the monotonic clock
  * @param deadlineMs when its request times out, by the monotonic clock
  */
-public record UncommittedBatch(int leaderEpoch, ProduceResult success, long sinceMs, long deadlineMs) {}
+public record UncommittedBatch(int leaderEpoch, ProduceResult success,  long deadlineMs) {}

@@ -1,17 +1,17 @@
 package io.tidemark.replication.flow;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Set;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,130 +22,111 @@ import org.jspecify.annotations.Nullable;
 final class HeldWrites {
     /** For how long after the last held write the partition is still reported as holding writers back. */
     static final long ACTIVE_MS = 5_000;
-
     /** A larger batch counts as this many bytes, so that it does not wait for a megabyte of every other connection. */
     static final int MAX_COST_BYTES = 64 << 10;
 
-    /** A connection is light if another one has this many times its bytes in the queue. */
-    private static final int LIGHT_FACTOR = 4;
-
-    /** What the waiting writes of one connection share. */
+    /** The waiting writes of one connection, and the place of the first one in the turns. */
     private static final class Backlog {
-        int size;
-        long lastTag;
-        Backlog(long lastTag) {
-            this.lastTag = lastTag;
-        }
+        final ArrayDeque<IncomingWrite> writes = new ArrayDeque<>();
+        long finishTag;
+        long arrival;
     }
 
-    private record QueuedWrite(IncomingWrite write, Backlog backlog, long finishTag, long arrival) {}
+    private static final Comparator<Backlog> IN_TURN = Comparator.<Backlog>comparingLong(each -> each.finishTag)
+            .thenComparingLong(each -> each.arrival);
 
-    private static final Comparator<QueuedWrite> IN_TURN = Comparator.comparingLong(QueuedWrite::finishTag)
-            .thenComparingLong(QueuedWrite::arrival);
-
-    private final NavigableSet<QueuedWrite> writes = new TreeSet<>(IN_TURN);
+    private final NavigableSet<Backlog> turns = new TreeSet<>(IN_TURN);
     private final Map<Object, Backlog> byConnection = new HashMap<>();
+    private int size;
+    private int withoutReplication;
     private long releasedTag;
     private long arrivals;
-    private long nextDueMs = IncomingWrite.NO_DEADLINE;
-    private long heldMs;
+    private WaitCause cause = WaitCause.REPLICATION;
+    private @Nullable Map<WaitCause, Long> heldMs;
     private long countedMs;
     private long lastHeldMs = Long.MIN_VALUE;
-
     /** The candidate of a majority vote by bytes, and its lead. The lead is limited, so that the past fades. */
     private String heaviestWriter = "";
     private long leadBytes;
 
     boolean isEmpty() {
-        return writes.isEmpty();
+        return size == 0;
     }
 
-    @Nullable
-    IncomingWrite first() {
-        return writes.isEmpty() ? null : writes.first().write();
-    }
-
-    /** Returns a time before which no write is due. */
-    long nextDueMs() {
-        return writes.isEmpty() ? IncomingWrite.NO_DEADLINE : nextDueMs;
+    /** Returns whether all writes wait for the replication window when it is full. */
+    boolean doAllAwaitReplication() {
+        return withoutReplication == 0;
     }
 
     boolean hasWriteOf(Object connection) {
         return byConnection.containsKey(connection);
     }
 
-    /** Returns the waiting bytes of each light connection that uses acks=all, in the order of their turns. */
-    Map<Object, Long> lightBacklogs() {
-        Map<Object, Long> backlogs = new LinkedHashMap<>();
-        long largest = 0;
-        for (QueuedWrite each : writes)
-            largest = Math.max(largest,
-                    backlogs.merge(each.write().connection(), (long) each.write().bytes(), Long::sum));
-        for (QueuedWrite each : writes) {
-            if (!each.write().awaitsReplication())
-                backlogs.remove(each.write().connection());
-        }
-        long lightBytes = largest / LIGHT_FACTOR;
-        backlogs.values().removeIf(bytes -> bytes > lightBytes);
-        return backlogs;
+    /** Returns the first write of each connection, in the order of their turns. */
+    Stream<IncomingWrite> firstWrites() {
+        return turns.stream().map(each -> each.writes.getFirst());
     }
 
     void add(IncomingWrite write, long nowMs) {
         countTime(nowMs);
         noteWriter(write, nowMs);
-        Backlog backlog = byConnection.computeIfAbsent(write.connection(), _ -> new Backlog(releasedTag));
-        backlog.size++;
-        backlog.lastTag += Math.clamp(write.bytes(), 1, MAX_COST_BYTES);
-        writes.add(new QueuedWrite(write, backlog, backlog.lastTag, arrivals++));
-        nextDueMs = Math.min(nextDueMs, write.deadlineMs());
+        count(write, 1);
+        Backlog backlog = byConnection.computeIfAbsent(write.connection(), _ -> new Backlog());
+        backlog.writes.add(write);
+        if (backlog.writes.size() == 1)
+            enqueue(backlog, releasedTag);
+    }
+
+    private void enqueue(Backlog backlog, long startTag) {
+        backlog.finishTag = startTag + Math.clamp(backlog.writes.getFirst().bytes(), 1, MAX_COST_BYTES);
+        backlog.arrival = arrivals++;
+        turns.add(backlog);
+    }
+
+    /** Removes one of the {@link #firstWrites}. */
+    void remove(IncomingWrite first, long nowMs) {
+        countTime(nowMs);
+        Backlog backlog = Objects.requireNonNull(byConnection.get(first.connection()));
+        turns.remove(backlog);
+        count(backlog.writes.removeFirst(), -1);
+        releasedTag = Math.max(releasedTag, backlog.finishTag);
+        if (backlog.writes.isEmpty())
+            byConnection.remove(first.connection());
+        else
+            enqueue(backlog, releasedTag);
+    }
+
+    List<IncomingWrite> removeAll(Predicate<IncomingWrite> which, long nowMs) {
+        countTime(nowMs);
+        List<IncomingWrite> removed = new ArrayList<>(0);
+        for (Backlog each : turns)
+            each.writes.removeIf(write -> which.test(write) && removed.add(write));
+        removed.forEach(each -> count(each, -1));
+        turns.removeIf(each -> each.writes.isEmpty());
+        byConnection.values().removeIf(each -> each.writes.isEmpty());
+        return removed;
+    }
+
+    private void count(IncomingWrite write, int change) {
+        size += change;
+        withoutReplication += write.awaitsReplication() ? 0 : change;
+    }
+
+    // ---- statistics
+
+    /** Counts the time from now on under this cause. */
+    void setCause(WaitCause next, long nowMs) {
+        countTime(nowMs);
+        cause = next;
     }
 
     /** Counts the time that a write has waited in its connection, as far as no other write was held back then. */
     void countEarlierWait(IncomingWrite write, long nowMs) {
         countTime(nowMs);
         noteWriter(write, nowMs);
-        heldMs += nowMs - Math.max(nowMs - write.heldMs(), lastHeldMs);
-        lastHeldMs = nowMs;
-    }
-
-    IncomingWrite removeFirst(long nowMs) {
-        countTime(nowMs);
-        QueuedWrite first = writes.removeFirst();
-        releasedTag = first.finishTag();
-        return dequeued(first);
-    }
-
-    List<IncomingWrite> removeAll(Predicate<IncomingWrite> which, long nowMs) {
-        countTime(nowMs);
-        List<IncomingWrite> removed = new ArrayList<>(0);
-        writes.removeIf(each -> which.test(each.write()) && removed.add(dequeued(each)));
-        return removed;
-    }
-
-    /** Removes the writes whose deadline has passed, unless they are behind another one of their connection. */
-    List<IncomingWrite> removeDue(long nowMs) {
-        countTime(nowMs);
-        List<IncomingWrite> due = new ArrayList<>(0);
-        Set<Backlog> waiting = new HashSet<>();
-        nextDueMs = IncomingWrite.NO_DEADLINE;
-        for (Iterator<QueuedWrite> all = writes.iterator(); all.hasNext();) {
-            QueuedWrite each = all.next();
-            long dueMs = each.write().deadlineMs();
-            if (dueMs <= nowMs && !waiting.contains(each.backlog())) {
-                all.remove();
-                due.add(dequeued(each));
-            } else {
-                waiting.add(each.backlog());
-                nextDueMs = Math.min(nextDueMs, dueMs);
-            }
-        }
-        return due;
-    }
-
-    private IncomingWrite dequeued(QueuedWrite queued) {
-        if (--queued.backlog().size == 0)
-            byConnection.remove(queued.write().connection());
-        return queued.write();
+        if (isEmpty())
+            cause = WaitCause.REPLICATION;
+        addTime(nowMs - Math.max(nowMs - write.heldMs(), lastHeldMs), nowMs);
     }
 
     private boolean isActive(long nowMs) {
@@ -163,17 +144,24 @@ final class HeldWrites {
     }
 
     private void countTime(long nowMs) {
-        if (!writes.isEmpty()) {
-            heldMs += nowMs - countedMs;
-            lastHeldMs = nowMs;
-        }
+        if (!isEmpty())
+            addTime(nowMs - countedMs, nowMs);
         countedMs = nowMs;
     }
 
-    BackpressureView view(long unreplicatedBytes, boolean isPaced, boolean hasOverrun, long nowMs) {
+    private void addTime(long ms, long nowMs) {
+        lastHeldMs = nowMs;
+        if (ms == 0)
+            return;
+        if (heldMs == null)
+            heldMs = new EnumMap<>(WaitCause.class);
+        heldMs.merge(cause, ms, Long::sum);
+    }
+
+    BackpressureView view(long unreplicatedBytes, boolean isPaced, boolean hasUnreplicatedAcks, long nowMs) {
         countTime(nowMs);
         boolean isActive = isActive(nowMs);
-        return new BackpressureView(unreplicatedBytes, writes.size(), heldMs, isActive,
-                isActive ? heaviestWriter : "", isPaced, hasOverrun);
+        return new BackpressureView(unreplicatedBytes, size, heldMs == null ? Map.of() : Map.copyOf(heldMs),
+                isActive ? cause : null, isActive ? heaviestWriter : "", isPaced, hasUnreplicatedAcks);
     }
 }

@@ -2,17 +2,10 @@ package io.tidemark.replication.flow;
 
 /** A client's batch that is not appended yet. Either {@link #proceed} or {@link #drop} is called, once, on the shard. */
 public interface IncomingWrite {
-    long NO_DEADLINE = Long.MAX_VALUE;
-
     int bytes();
 
-    /** Returns whether its response waits for the followers, as with acks=all. */
+    /** Returns whether it counts as a write with acks=all, and so also waits for the replication window. */
     boolean awaitsReplication();
-
-    /** Returns whether it would be stored twice if it timed out after its append, as with acks=all without idempotence. */
-    default boolean risksDuplicate() {
-        return false;
-    }
 
     /** Returns whether its client expects a response, but has disconnected. That client will send the batch again. */
     boolean isAbandoned();
@@ -22,10 +15,8 @@ public interface IncomingWrite {
         return 0;
     }
 
-    /** Returns until when it may wait for replication before its client would give up, by the monotonic clock. */
-    default long deadlineMs() {
-        return NO_DEADLINE;
-    }
+    /** Returns the time after which it is no longer appended if it has had to wait, by the monotonic clock. */
+    long deadlineMs();
 
     /** Identifies its connection. Only the writes of one connection keep their order. */
     Object connection();
@@ -36,6 +27,6 @@ public interface IncomingWrite {
     /** Appends the batch, or refuses it. The replica may have lost its leadership while the write was held back. */
     void proceed();
 
-    /** Ends an abandoned write without an append. */
+    /** Ends a write without an append, because it is abandoned or its deadline has passed. */
     void drop();
 }

@@ -1,12 +1,12 @@
 package io.tidemark.replication.flow;
 
+import io.tidemark.replication.replica.ReplicationLimits;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes that a leader has appended above its high watermark, and how many that may be: as many as its followers
- * have copied within the {@link WindowSpan}. What exceeds that counts as borrowed from the {@link SharedWindow}.
- * Owned by the shard.
+ * The bytes that a leader has appended above its high watermark, and how many writes with acks=all may make them: as many
+ * as its followers have copied within {@link ReplicationLimits#windowMs}. What exceeds that counts as borrowed from the
+ * {@link SharedWindow}. Owned by the shard.
  */
 final class ReplicationWindow {
     /** The size of the window while nothing is replicated, so that a light writer never waits for other partitions. */
@@ -15,18 +15,11 @@ final class ReplicationWindow {
     /** The largest window, borrowed bytes included: one of a follower's largest fetches in flight, and the next one. */
     static final long MAX_BYTES = 32L << 20;
 
-    /** The most that light writers may append to a full window at once. */
-    static final long MAX_RESERVE_BYTES = 128L << 10;
-
-    /** The part of the replicated bytes that refills their reserve. */
-    private static final int RESERVE_ONE_IN = 4;
-
     private final SharedWindow shared;
     private final BooleanSupplier isAwaitingTransfers;
     private final RecentBytes replicated;
     private long unreplicatedBytes;
     private long borrowedBytes;
-    private long reserveBytes;
 
     /**
      * Half of the replicated bytes may be appended again however full the window is. So the backlog of an outage slows
@@ -34,8 +27,8 @@ final class ReplicationWindow {
      */
     private long creditBytes;
 
-    /** Null unless a write has passed at its deadline since the window last had room. */
-    private @Nullable Overrun overrun;
+    /** Whether a write with acks 0 or 1 has been appended without room since the window last had some. */
+    private boolean wasBypassed;
 
     /** When the high watermark last advanced, or the log grew beyond it. */
     private long progressMs;
@@ -57,49 +50,48 @@ final class ReplicationWindow {
     /** Returns whether a batch can be appended without borrowing. */
     boolean fits(int bytes) {
         long total = unreplicatedBytes + bytes;
-        return total <= MIN_BYTES || bytes <= creditBytes || total <= size(shared.nowMs());
+        return total <= MIN_BYTES || total <= size(shared.nowMs());
     }
 
-    boolean isOverfull() {
+    /** Returns whether a batch may join a backlog: it has credit, and the followers get to it before its deadline. */
+    boolean hasCreditFor(int bytes, long deadlineMs) {
+        if (bytes > creditBytes)
+            return false;
+        long nowMs = shared.nowMs();
+        double bytesPerMs = replicated.get(nowMs) / (double) shared.limits().windowMs();
+        return unreplicatedBytes <= bytesPerMs * (deadlineMs - nowMs);
+    }
+
+    void spendCredit(int bytes) {
+        creditBytes = Math.max(0, creditBytes - bytes);
+    }
+
+    /** Called before the append of a write that does not wait for the window. */
+    void bypass(int bytes) {
+        wasBypassed = wasBypassed || !fits(bytes);
+    }
+
+    private boolean isOverfull() {
         return unreplicatedBytes > size(shared.nowMs());
     }
 
-    /** Takes room from the reserve for light writers, if that has enough. */
-    boolean tryTakeReserve(long bytes) {
-        if (bytes > reserveBytes)
-            return false;
-        reserveBytes -= bytes;
-        return true;
-    }
-
     boolean mayBorrow() {
-        return unreplicatedBytes < MAX_BYTES && !isOverrun() && !isStalled(shared.nowMs());
+        return unreplicatedBytes < MAX_BYTES && !isOutrun() && !isStalled(shared.nowMs());
     }
 
-    /** Called before the append of a write that passes at its deadline. */
-    void markOverrun() {
-        if (!isOverrun())
-            overrun = new Overrun(shared.nowMs());
-    }
-
-    /** Returns whether it is still overfull after a write has passed at its deadline. */
-    boolean isOverrun() {
-        return overrun != null && isOverfull();
-    }
-
-    /** Returns whether it is overrun by so much that a write with acks=all would probably time out behind the backlog. */
-    boolean isFarAhead() {
-        return overrun != null && isOverfull() && overrun.isTooSlowFor(unreplicatedBytes, shared.nowMs());
+    /** Returns whether writers with acks 0 or 1 are further ahead of the followers than the window allows. */
+    private boolean isOutrun() {
+        return wasBypassed && isOverfull();
     }
 
     /** Returns whether replication has stopped, rather than being slow. */
-    boolean isStalled(long nowMs) {
+    private boolean isStalled(long nowMs) {
         return unreplicatedBytes > 0 && nowMs - progressMs >= shared.limits().stallMs()
                 && !isAwaitingTransfers.getAsBoolean();
     }
 
     private long size(long nowMs) {
-        return Math.min(MAX_BYTES, MIN_BYTES + shared.span().scale(replicated.get(nowMs), nowMs));
+        return Math.min(MAX_BYTES, MIN_BYTES + replicated.get(nowMs));
     }
 
     void appended(int bytes) {
@@ -107,7 +99,6 @@ final class ReplicationWindow {
         if (unreplicatedBytes == 0)
             progressMs = nowMs;
         unreplicatedBytes += bytes;
-        creditBytes = Math.max(0, creditBytes - bytes);
         updateBorrowed(nowMs);
     }
 
@@ -122,29 +113,24 @@ final class ReplicationWindow {
         long nowMs = shared.nowMs();
         long bytes = (long) (unreplicatedBytes * (records / (double) (records + remainingRecords)));
         unreplicatedBytes -= bytes;
-        reserveBytes = Math.min(reserveBytes + bytes / RESERVE_ONE_IN, MAX_RESERVE_BYTES);
         creditBytes = Math.min(creditBytes + bytes / 2, Math.min(unreplicatedBytes, MAX_BYTES));
         // Of an advance that took longer than the window's time, only a part was copied within that time.
         long windowMs = shared.limits().windowMs();
         long recentBytes = bytes * windowMs / Math.max(windowMs, nowMs - progressMs);
         progressMs = nowMs;
         replicated.add(recentBytes, nowMs);
-        shared.span().replicated(bytes, nowMs);
         shared.replicated(recentBytes, nowMs);
-        if (overrun != null && isOverfull())
-            overrun.replicated(bytes);
-        else
-            overrun = null;
+        wasBypassed = isOutrun();
         updateBorrowed(nowMs);
     }
 
     /**
-     * Settles with the shared window. A partition that is stalled or overrun, or that copies the backlog of an outage,
+     * Settles with the shared window. A partition that is stalled or outrun, or that copies the backlog of an outage,
      * would keep other partitions waiting for long; it cannot borrow, and owes nothing.
      */
     void updateBorrowed(long nowMs) {
         boolean isExempt = unreplicatedBytes <= MIN_BYTES || unreplicatedBytes > 2 * MAX_BYTES
-                || isOverrun() || isStalled(nowMs);
+                || isOutrun() || isStalled(nowMs);
         long borrowed = isExempt ? 0 : Math.max(0, unreplicatedBytes - size(nowMs));
         shared.addLent(borrowed - borrowedBytes);
         borrowedBytes = borrowed;
@@ -154,8 +140,7 @@ final class ReplicationWindow {
     void clear() {
         unreplicatedBytes = 0;
         creditBytes = 0;
-        reserveBytes = 0;
-        overrun = null;
+        wasBypassed = false;
         updateBorrowed(shared.nowMs());
     }
 }

@@ -28,7 +28,6 @@ public final class SharedWindow {
     private final long minBytes;
     private final RecentBytes replicated;
     private final CatchUpPace catchUpPace;
-    private final WindowSpan span;
 
     /** At most one entry for each partition of the shard. */
     private final SequencedSet<WriteGate> waiting = new LinkedHashSet<>();
@@ -37,14 +36,13 @@ public final class SharedWindow {
     private long saturatedUntilMs = Long.MIN_VALUE;
     private boolean isLendingScheduled;
 
-    public SharedWindow(Shard shard, Clock clock, ReplicationLimits limits, WriterRecovery recovery) {
+    public SharedWindow(Shard shard, Clock clock, ReplicationLimits limits) {
         this.shard = shard;
         this.clock = clock;
         this.limits = limits;
         minBytes = MIN_BYTES / limits.shards();
         replicated = new RecentBytes(limits.windowMs(), nowMs());
-        catchUpPace = new CatchUpPace(this, limits, recovery, nowMs());
-        span = new WindowSpan(limits.windowMs());
+        catchUpPace = new CatchUpPace(this, limits, nowMs());
     }
 
     /** Returns whether any partition of the shard has held back a write in the last few seconds. */
@@ -74,7 +72,7 @@ public final class SharedWindow {
             return true;
         long nowMs = nowMs();
         boolean isRateKnown = nowMs < saturatedUntilMs && nowMs - saturatedSinceMs >= limits.windowMs();
-        return lentBytes < (isRateKnown ? leastBytes : minBytes) + span.scale(replicated.get(nowMs), nowMs);
+        return lentBytes < (isRateKnown ? leastBytes : minBytes) + replicated.get(nowMs);
     }
 
     /** Calls {@link WriteGate#borrow} when it is the gate's turn. A gate that waits already keeps its place. */
@@ -114,10 +112,6 @@ public final class SharedWindow {
 
     CatchUpPace.Share newCatchUpShare() {
         return catchUpPace.new Share();
-    }
-
-    WindowSpan span() {
-        return span;
     }
 
     Shard shard() {

@@ -1,57 +1,45 @@
 package io.tidemark.replication.flow;
 
-import io.tidemark.replication.replica.DiskShare;
-import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
+import io.tidemark.replication.replica.DiskTurns;
+import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the writes to one partition while its {@link ReplicationWindow} is full, or while they are ahead of the
- * rate that its disk or the {@link CatchUpPace} allows, and releases them in turns. It outlasts the replica's
- * roles. Owned by the shard.
- *
- * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
- * committing; then all writes proceed, and the partition refuses those that it cannot take before their append. A
- * write with a {@linkplain IncomingWrite#deadlineMs deadline} waits beyond it only for the disk.
+ * The place where load delays the appends to one partition. Every write waits for its connection's turn at the disk. One
+ * with acks=all also waits for room in the {@link ReplicationWindow}, and for the {@link CatchUpPace}. A write that is
+ * still here at its deadline fails without an append. The gate outlasts the replica's roles. Owned by the shard.
  */
 public final class WriteGate {
     /** After releasing this many bytes, the shard serves its connections before it releases more. */
     static final long TURN_BYTES = 1L << 20;
 
-    /** The shortest and the longest time between two looks for writes whose deadline has passed. */
-    private static final long MIN_DEADLINE_CHECK_MS = 20;
-    private static final long MAX_DEADLINE_CHECK_MS = 250;
+    /** The replica behind the gate. */
+    public interface GatedReplica {
+        /** Returns whether it leads, and its high watermark advances when its followers fetch. */
+        boolean isCommitting();
+
+        /** Returns whether the followers that it waits for are busy copying, maybe other partitions. */
+        boolean isAwaitingTransfers();
+
+        /** Returns when to ask again whether its disk takes a write of a connection; 0 if it does now. */
+        long diskDelayMs(Object connection);
+
+        void chargeDisk(Object connection, int bytes);
+    }
 
     private final SharedWindow shared;
-    private final BooleanSupplier isCommitting;
-    private final LongSupplier diskDelayMs;
-    private final LongSupplier neededSpanMs;
+    private final GatedReplica replica;
     private final ReplicationWindow window;
     private final HeldWrites held = new HeldWrites();
     private CatchUpPace.@Nullable Share catchUp;
     private int catchingUpFollowers;
-    private boolean hasOverrun;
-    private boolean isReleaseScheduled;
-    private boolean isDeadlineCheckScheduled;
+    private boolean hasUnreplicatedAcks;
+    private long releaseMs = Long.MAX_VALUE;
 
-    /** When a write last found nothing waiting and nothing unreplicated. */
-    private long busySinceMs;
-
-    /**
-     * @param isCommitting whether the replica leads, and its high watermark advances when its followers fetch
-     * @param isAwaitingTransfers whether the followers that it waits for are busy copying, maybe other partitions
-     * @param diskDelayMs for how long the leader's own disk takes no more of this partition
-     * @param neededSpanMs the shortest {@link WindowSpan} that suits its followers
-     */
-    public WriteGate(SharedWindow shared, BooleanSupplier isCommitting, BooleanSupplier isAwaitingTransfers,
-            LongSupplier diskDelayMs, LongSupplier neededSpanMs) {
-        this.neededSpanMs = neededSpanMs;
-        this.diskDelayMs = diskDelayMs;
+    public WriteGate(SharedWindow shared, GatedReplica replica) {
         this.shared = shared;
-        busySinceMs = shared.nowMs();
-        this.isCommitting = isCommitting;
-        window = new ReplicationWindow(shared, isAwaitingTransfers);
+        this.replica = replica;
+        window = new ReplicationWindow(shared, replica::isAwaitingTransfers);
     }
 
     /** Lets a write proceed, now or later. */
@@ -60,85 +48,54 @@ public final class WriteGate {
             held.countEarlierWait(write, shared.nowMs());
             shared.markSaturated();
         }
-        if (held.isEmpty() && window.unreplicatedBytes() == 0)
-            busySinceMs = shared.nowMs();
-        if (held.isEmpty() && isWithinRates() && mayPass(write)) {
-            write.proceed();
+        WaitCause cause = causeToWait(write, false);
+        boolean isNext = held.isEmpty() || (!write.awaitsReplication() && !held.hasWriteOf(write.connection()));
+        if (cause == null && isNext) {
+            pass(write);
             return;
         }
-        boolean isNext = !held.hasWriteOf(write.connection());
-        boolean isDue = isDue(write);
-        // A flood of due writes passes anyway, and would leave light writers nothing of the reserve.
-        if (isNext && !(isDue && window.isOverrun()) && tryTakeReserve(write)) {
-            finish(write);
-        } else if (isNext && isDue) {
-            overrun(write);
-        } else {
-            held.add(write, shared.nowMs());
-            shared.markSaturated();
-            releaseSoon();
-        }
+        if (cause != null && held.isEmpty())
+            held.setCause(cause, shared.nowMs());
+        held.add(write, shared.nowMs());
+        shared.markSaturated();
+        releaseIn(0);
     }
 
     /**
-     * Lets a write pass the backlog of other connections if the reserve has room. With acks=all it still waits for the
-     * records in the window, so it also keeps the windows short.
+     * Returns why a write cannot be appended now, or null. One that the replica is going to refuse does not wait for
+     * followers.
+     *
+     * @param isBorrowing whether it is this partition's turn at the shared window
      */
-    private boolean tryTakeReserve(IncomingWrite write) {
-        long nowMs = shared.nowMs();
-        if (write.awaitsReplication() && hasLastingBacklog())
-            shared.span().markContended(nowMs);
-        boolean mayOvertake = !write.awaitsReplication() || shared.span().isContended(nowMs);
-        return mayOvertake && !wouldTimeOut(write) && isWithinRates() && window.tryTakeReserve(write.bytes());
+    private @Nullable WaitCause causeToWait(IncomingWrite write, boolean isBorrowing) {
+        if (replica.diskDelayMs(write.connection()) > 0)
+            return WaitCause.DISK;
+        if (!write.awaitsReplication())
+            return null;
+        boolean isPaced = catchUp != null && catchUp.delayMs() > 0;
+        boolean hasRoom = window.fits(write.bytes()) || window.hasCreditFor(write.bytes(), write.deadlineMs())
+                || (window.mayBorrow() && (isBorrowing || shared.isAvailable()));
+        if ((hasRoom && !isPaced) || !replica.isCommitting())
+            return null;
+        return isPaced ? WaitCause.CATCH_UP : WaitCause.REPLICATION;
     }
 
-    private boolean isDue(IncomingWrite write) {
-        return write.deadlineMs() <= shared.nowMs() && diskDelayMs.getAsLong() == 0;
-    }
-
-    /** Such a write had better wait here, where it is dropped if its client gives up. */
-    private boolean wouldTimeOut(IncomingWrite write) {
-        return window.isFarAhead() && write.risksDuplicate();
-    }
-
-    private boolean hasLastingBacklog() {
-        return !held.isEmpty() && shared.nowMs() - busySinceMs >= shared.limits().windowMs();
-    }
-
-    private boolean isWithinRates() {
-        return rateDelayMs() == 0;
-    }
-
-    /** Returns when to ask again whether the rates allow an append; 0 if they do now. */
-    private long rateDelayMs() {
-        long diskMs = diskDelayMs.getAsLong();
-        return catchUp == null ? diskMs
-                : Math.max(diskMs, Math.min(catchUp.delayMs(), DiskShare.MAX_DELAY_MS));
-    }
-
-    private boolean mayPass(IncomingWrite write) {
-        return (window.fits(write.bytes()) && !wouldTimeOut(write))
-                || (window.mayBorrow() && shared.isAvailable())
-                || !isCommitting.getAsBoolean() || isExempt(write);
-    }
-
-    /** Writers with acks=1 wait for followers that copy, but not for one that has stopped. */
-    private boolean isExempt(IncomingWrite write) {
-        return !write.awaitsReplication() && window.isStalled(shared.nowMs());
+    private void pass(IncomingWrite write) {
+        int bytes = write.bytes();
+        replica.chargeDisk(write.connection(), bytes);
+        if (write.awaitsReplication()) {
+            window.spendCredit(bytes);
+            if (catchUp != null)
+                catchUp.appended((long) bytes * catchingUpFollowers);
+        } else {
+            hasUnreplicatedAcks = true;
+            window.bypass(bytes);
+        }
+        write.proceed();
     }
 
     public boolean isHolding() {
         return !held.isEmpty();
-    }
-
-    /** Returns whether the followers are behind by more than the time of one window, or would be without this gate. */
-    public boolean hasBacklog() {
-        return isHolding() || window.isOverfull();
-    }
-
-    /** As {@link BackpressureView#hasOverrun}. */
-    public boolean hasOverrun() {
-        return hasOverrun;
     }
 
     /** Returns since when the oldest unreplicated records have waited without any progress. */
@@ -147,7 +104,7 @@ public final class WriteGate {
     }
 
     public BackpressureView view() {
-        return held.view(window.unreplicatedBytes(), catchUp != null && catchUp.isPaced(), hasOverrun,
+        return held.view(window.unreplicatedBytes(), catchUp != null && catchUp.isPaced(), hasUnreplicatedAcks,
                 shared.nowMs());
     }
 
@@ -156,8 +113,6 @@ public final class WriteGate {
     /** Counts an append of any origin. */
     public void appended(int bytes) {
         window.appended(bytes);
-        if (catchUp != null)
-            catchUp.appended((long) bytes * catchingUpFollowers);
     }
 
     /** Sets the number of followers outside the ISR that writers may be slowed down for. */
@@ -177,14 +132,12 @@ public final class WriteGate {
 
     /** As {@link ReplicationWindow#replicated}. */
     public void replicated(long records, long remainingRecords) {
-        if (!held.isEmpty() && shared.span().isContended(shared.nowMs()))
-            shared.span().markBacklog(neededSpanMs.getAsLong());
         window.replicated(records, remainingRecords);
-        hasOverrun &= remainingRecords > 0;
-        releaseSoon();
+        hasUnreplicatedAcks &= remainingRecords > 0;
+        releaseIn(0);
     }
 
-    /** Called periodically, and when the ISR has changed. Releases the writes that wait for nothing. */
+    /** Called periodically, and when the ISR has changed. Drops the writes that wait in vain. */
     public void recheck() {
         if (window.unreplicatedBytes() > 0)
             window.updateBorrowed(shared.nowMs());
@@ -192,107 +145,100 @@ public final class WriteGate {
             return;
         shared.markSaturated();
         shared.shard().execute(() -> {
-            boolean isStalled = window.isStalled(shared.nowMs()) && isWithinRates();
-            held.removeAll(each -> each.isAbandoned() || (isStalled && !each.awaitsReplication()),
-                    shared.nowMs()).forEach(WriteGate::finish);
-            if (hasLastingBacklog() && isWithinRates() && !window.isFarAhead())
-                releaseLightWriters();
-            releaseSoon();
+            held.removeAll(this::isOver, shared.nowMs()).forEach(IncomingWrite::drop);
+            releaseIn(0);
         });
+    }
+
+    private boolean isOver(IncomingWrite write) {
+        return write.isAbandoned() || write.deadlineMs() <= shared.nowMs();
     }
 
     /** Called when the replica has stopped leading. */
     public void reset() {
         window.clear();
-        hasOverrun = false;
+        hasUnreplicatedAcks = false;
         setCatchingUp(0);
         shared.stopAwaiting(this);
-        releaseSoon();
+        releaseIn(0);
     }
 
     // ---- releasing
 
     /** Releases in a later turn, so that the fetch that has made room is answered first. */
-    private void releaseSoon() {
-        checkDeadlinesSoon();
-        if (isReleaseScheduled || held.isEmpty())
+    private void releaseIn(long delayMs) {
+        if (held.isEmpty())
             return;
-        isReleaseScheduled = true;
-        shared.shard().schedule(rateDelayMs(), this::release);
-    }
-
-    private void release() {
-        isReleaseScheduled = false;
-        long bytes = 0;
-        for (IncomingWrite next = held.first(); next != null && bytes < TURN_BYTES; next = held.first()) {
-            if (!isWithinRates())
-                break;
-            if (!mayPass(next)) {
-                if (window.mayBorrow())
-                    shared.await(this);
-                return;
-            }
-            bytes += releaseFirst();
-        }
-        releaseSoon();
-    }
-
-    private void checkDeadlinesSoon() {
-        if (isDeadlineCheckScheduled || held.nextDueMs() == IncomingWrite.NO_DEADLINE)
+        long atMs = shared.nowMs() + delayMs;
+        if (atMs >= releaseMs)
             return;
-        isDeadlineCheckScheduled = true;
-        long delayMs = Math.max(held.nextDueMs() - shared.nowMs(), diskDelayMs.getAsLong());
-        shared.shard().schedule(Math.clamp(delayMs, MIN_DEADLINE_CHECK_MS, MAX_DEADLINE_CHECK_MS), () -> {
-            isDeadlineCheckScheduled = false;
-            if (diskDelayMs.getAsLong() == 0)
-                held.removeDue(shared.nowMs()).forEach(this::overrun);
-            releaseSoon();
+        releaseMs = atMs;
+        shared.shard().schedule(delayMs, () -> {
+            if (releaseMs == atMs)
+                release();
         });
     }
 
-    /** A steady writer that had to queue once would always have a write in the queue, and never overtake again. */
-    private void releaseLightWriters() {
-        Map<Object, Long> light = held.lightBacklogs();
-        if (light.isEmpty())
-            return;
-        shared.span().markContended(shared.nowMs());
-        light.values().removeIf(bytes -> !window.tryTakeReserve(bytes));
-        held.removeAll(each -> light.containsKey(each.connection()), shared.nowMs())
-                .forEach(WriteGate::finish);
+    private void release() {
+        releaseMs = Long.MAX_VALUE;
+        long bytes = 0;
+        while (bytes < TURN_BYTES) {
+            IncomingWrite next = findNext(false);
+            if (next == null)
+                return;
+            bytes += release(next);
+        }
+        releaseIn(0);
     }
 
     /** Takes this partition's turn at the shared window, and returns the bytes that it has released. */
     int borrow() {
-        if (held.isEmpty() || !window.mayBorrow())
+        IncomingWrite next = findNext(true);
+        if (next == null)
             return 0;
-        if (!isWithinRates()) {
-            releaseSoon();
-            return 0;
-        }
-        int bytes = releaseFirst();
+        int bytes = release(next);
         if (!held.isEmpty())
             shared.await(this);
-        releaseSoon();
+        releaseIn(0);
         return bytes;
     }
 
-    private int releaseFirst() {
-        IncomingWrite write = held.removeFirst(shared.nowMs());
+    /**
+     * Returns the first write in turn that can be appended. Otherwise it arranges for another attempt. A connection that
+     * waits for the disk is passed over, but no write with acks=all overtakes one that waits for the followers.
+     */
+    private @Nullable IncomingWrite findNext(boolean isBorrowing) {
+        WaitCause cause = WaitCause.DISK;
+        long retryMs = DiskTurns.MAX_DELAY_MS;
+        for (Iterator<IncomingWrite> all = held.firstWrites().iterator(); all.hasNext();) {
+            IncomingWrite each = all.next();
+            if (cause != WaitCause.DISK && each.awaitsReplication())
+                continue;
+            WaitCause own = causeToWait(each, isBorrowing);
+            if (own == null)
+                return each;
+            if (own == WaitCause.DISK)
+                retryMs = Math.min(retryMs, replica.diskDelayMs(each.connection()));
+            else
+                cause = own;
+            if (cause != WaitCause.DISK && held.doAllAwaitReplication())
+                break;
+        }
+        if (!held.isEmpty())
+            held.setCause(cause, shared.nowMs());
+        if (cause == WaitCause.REPLICATION && window.mayBorrow())
+            shared.await(this);
+        releaseIn(Math.max(1, retryMs));
+        return null;
+    }
+
+    private int release(IncomingWrite write) {
         int bytes = write.bytes();
-        finish(write);
-        return bytes;
-    }
-
-    private void overrun(IncomingWrite due) {
-        hasOverrun = true;
-        window.markOverrun();
-        finish(due);
-    }
-
-    private static void finish(IncomingWrite write) {
-        if (write.isAbandoned())
+        held.remove(write, shared.nowMs());
+        if (isOver(write))
             write.drop();
         else
-            write.proceed();
+            pass(write);
+        return bytes;
     }
 }

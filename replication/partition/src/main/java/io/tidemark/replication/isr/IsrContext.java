@@ -3,7 +3,6 @@ package io.tidemark.replication.isr;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.flow.SharedWindow;
-import io.tidemark.replication.flow.WriterRecovery;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.replica.ReplicationLimits;
@@ -18,22 +17,19 @@ import io.tidemark.replication.replica.ReplicationLimits;
  */
 public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
         IsrProposer proposer, SilentBrokers silentBrokers, SlowBrokers slowBrokers, SilenceAllowance silence,
-        TransferTimes transfers, FollowerDistances distances,
-        SharedWindow window) {
+        TransferTimes transfers, SharedWindow window) {
+
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
         this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
-                new SlowBrokers(limits), new SilenceAllowance(clock, limits, cluster::congestionMs),
-                new TransferTimes(limits),
-                new FollowerDistances(),
-                new SharedWindow(shard, clock, limits, new WriterRecovery()));
+                new SlowBrokers(limits), new SilenceAllowance(limits, cluster::allowanceMs),
+                new TransferTimes(limits), new SharedWindow(shard, clock, limits));
     }
 
     /** Returns this context with the state that all shards of the broker share. */
-    public IsrContext with(SlowBrokers slow, FollowerDistances measured, WriterRecovery recovery) {
-        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, slow, silence,
-                transfers, measured,
-                new SharedWindow(shard, clock, limits, recovery));
+    public IsrContext with(SlowBrokers slow) {
+        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, slow, silence, transfers,
+                window);
     }
 
     long nowMs() {

@@ -107,7 +107,7 @@ final class IsrPolicy {
         if (local.writes().isBehind())
             return;
         long lagMs = context.silence()
-                .stretchedMs(context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2));
+                .extendedMs(context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2));
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress follower = followers.get(i);
             if (isr.contains(follower.brokerId()) && lagsBy(lagMs, follower, isrCaughtUpMs, nowMs)

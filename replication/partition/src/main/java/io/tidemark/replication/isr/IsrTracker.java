@@ -25,13 +25,7 @@ public final class IsrTracker {
 
         /** Called when a broker was found silent; must call {@link #removeSilent} if a produce request waits. */
         void checkSilentFollowers();
-
-        /** Returns whether writers with acks 0 or 1 have passed a full window since the followers last had everything. */
-        boolean hasOverrun();
     }
-
-    /** A follower grows its fetches until each takes four round trips. The rest is a margin. */
-    private static final int ROUND_TRIPS_PER_SPAN = 6;
 
     private final IsrContext context;
     private final LocalReplica local;
@@ -39,7 +33,7 @@ public final class IsrTracker {
     private final Followers followers = new Followers();
     private final IsrPolicy policy;
     private final IsrNegotiation negotiation;
-    private final StaleLeaderCheck staleLeaderCheck;
+    private final LeaderLease lease;
     private final HighWatermark highWatermark;
     private final ReadReplicaSelector readReplicas;
     private PartitionRegistration registration;
@@ -57,7 +51,7 @@ public final class IsrTracker {
         this.policy = new IsrPolicy(context, local, followers, epochStartOffset,
                 registration.leaderEpoch() == 0, this::isUnderMinIsr);
         this.negotiation = new IsrNegotiation(context, local.id(), followers, listener);
-        this.staleLeaderCheck = new StaleLeaderCheck(context, local.id(), followers, negotiation);
+        this.lease = new LeaderLease(context, local.id(), followers, negotiation);
         this.highWatermark = new HighWatermark(context, local, followers, policy, negotiation);
         this.readReplicas = new ReadReplicaSelector(context.cluster(), registration.leader(), followers);
         this.isrCaughtUpMs = context.nowMs();
@@ -74,7 +68,7 @@ public final class IsrTracker {
         followers.resetJoined(registration.isr(), later.isr(), context.nowMs());
         registration = later;
         negotiation.superseded();
-        staleLeaderCheck.recheck(later.isr());
+        lease.isStillStale(later.isr());
         followers.assign(later.replicas(), later.leader(), context.nowMs());
     }
 
@@ -82,7 +76,7 @@ public final class IsrTracker {
     public void end() {
         context.silentBrokers().remove(listener);
         negotiation.superseded();
-        staleLeaderCheck.end();
+        lease.end();
     }
 
     // ---- state
@@ -151,37 +145,6 @@ public final class IsrTracker {
         return follower != null && policy.isCatchingUp(follower, context.nowMs());
     }
 
-    /**
-     * Returns by how much time of replication the leader must be able to run ahead, to keep all members busy. There is
-     * no limit if commits wait for flushes, or if a member is slow, since that is only removed if it lags.
-     */
-    public long neededSpanMs() {
-        if (local.log().config().flushing().messages() == 1)
-            return Long.MAX_VALUE;
-        long ms = 0;
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress each = followers.get(i);
-            if (!isMember(each.brokerId()))
-                continue;
-            if (followers.isSlow(each, registration.isr(), context.nowMs()))
-                return Long.MAX_VALUE;
-            ms = Math.max(ms, ROUND_TRIPS_PER_SPAN * context.distances().roundTripMs(each.brokerId()));
-        }
-        return ms;
-    }
-
-    /** Returns the longest round-trip time to a member of the ISR, as far as they are known. */
-    public int roundTripMs() {
-        long longestMs = 0;
-        for (int i = 0; i < followers.count(); i++) {
-            int brokerId = followers.get(i).brokerId();
-            long ms = context.distances().roundTripMs(brokerId);
-            if (ms != FollowerDistances.UNKNOWN_MS && isMember(brokerId))
-                longestMs = Math.max(longestMs, ms);
-        }
-        return (int) longestMs;
-    }
-
     public int countCatchingUp() {
         int count = 0;
         for (int i = 0; i < followers.count(); i++)
@@ -240,17 +203,14 @@ public final class IsrTracker {
             return false;
         long nowMs = context.nowMs();
         long tookMs = follower.speed().outstandingMs(nowMs);
-        boolean isRoundTrip = follower.speed().isRoundTripEndedBy(fetchOffset);
         if (!follower.fetched(reader.brokerEpoch(), fetchOffset, reader.logStartOffset(),
                 local.log().logEndOffset(), nowMs))
             return false;
-        if (isRoundTrip)
-            context.distances().add(reader.brokerId(), tookMs, nowMs);
         context.silence().fetched(reader.brokerId(), nowMs);
         if (isMember(reader.brokerId()))
             context.silence().acknowledged(tookMs, nowMs);
         context.silentBrokers().markActive(reader.brokerId());
-        staleLeaderCheck.recheck(registration.isr());
+        lease.isStillStale(registration.isr());
         return true;
     }
 
@@ -305,20 +265,20 @@ public final class IsrTracker {
         context.silence().timerFired(lateMs, isPause, context.nowMs());
     }
 
-    /** Returns whether this leader has probably been replaced. Called while a produce request waits. */
+    /** Returns whether this leader has probably been replaced. Called for a write that cannot be answered now. */
     public boolean checkStale() {
         boolean hasIsrAll = local.log().highWatermark() == local.log().logEndOffset();
-        return staleLeaderCheck.check(registration.isr(), hasIsrAll ? context.nowMs() : isrCaughtUpMs);
+        return lease.checkStale(registration.isr(), hasIsrAll ? context.nowMs() : isrCaughtUpMs);
     }
 
     /** Returns whether {@link #checkStale} has found this leader stale, and it still is. */
     public boolean isStillStale() {
-        return staleLeaderCheck.recheck(registration.isr());
+        return lease.isStillStale(registration.isr());
     }
 
-    /** As {@link StaleLeaderCheck#isRecentlyCutOff}. */
-    public boolean isRecentlyCutOff() {
-        return staleLeaderCheck.isRecentlyCutOff(registration.isr());
+    /** As {@link LeaderLease#isHeld}. */
+    public boolean holdsLease() {
+        return lease.isHeld(registration.isr(), isUnderMinIsr());
     }
 
     // ---- ISR changes
@@ -328,14 +288,8 @@ public final class IsrTracker {
         if (isMember(brokerId) || !negotiation.isFree())
             return;
         BrokerIds joined = policy.withJoiners(registration.isr());
-        if (joined.contains(brokerId) && !wouldLoseBacklog())
+        if (joined.contains(brokerId) )
             negotiation.propose(registration, joined);
-    }
-
-    /** A join may complete a reassignment, and the next leader would lack records that were acknowledged long ago. */
-    private boolean wouldLoseBacklog() {
-        return listener.hasOverrun() && !isUnderMinIsr() && context.cluster().isLeaving(local.id())
-                && followers().stream().anyMatch(each -> each.isFarBehind(local.log().logEndOffset()));
     }
 
     /**
@@ -343,7 +297,7 @@ public final class IsrTracker {
      * caught up before they were allowed to join and have nothing more to fetch.
      */
     public void checkLag() {
-        staleLeaderCheck.recheck(registration.isr());
+        lease.isStillStale(registration.isr());
         if (followers.count() == 0 || !negotiation.isFree())
             return;
         BrokerIds isr = registration.isr();

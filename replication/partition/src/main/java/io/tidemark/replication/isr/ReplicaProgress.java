@@ -20,6 +20,7 @@ final class ReplicaProgress {
     private long lastCaughtUpMs;
     private long lastSeenMs;
     private long lastAdvanceMs;
+    private long confirmedMs = Long.MIN_VALUE;
 
     /** The time between its last two fetches, if it copied all that the leader had at the first of them. */
     private long fullCopyMs = UNKNOWN;
@@ -65,6 +66,11 @@ final class ReplicaProgress {
         return lastAdvanceMs;
     }
 
+    /** When the latest records were sent that it has reported. It has followed this leader since then. */
+    long confirmedMs() {
+        return confirmedMs;
+    }
+
     CopySpeed speed() {
         return speed;
     }
@@ -82,6 +88,8 @@ final class ReplicaProgress {
     boolean fetched(long epoch, long fetchOffset, long followerLogStart, long leaderEndOffset, long nowMs) {
         if (epoch < brokerEpoch)
             return false;
+        if (speed.isRoundTripEndedBy(fetchOffset))
+            confirmedMs = nowMs - speed.outstandingMs(nowMs);
         boolean hasCopiedAll = fetchOffset >= leaderEndAtLastFetch && leaderEndAtLastFetch != UNKNOWN;
         fullCopyMs = hasCopiedAll ? nowMs - lastFetchMs : UNKNOWN;
         if (fetchOffset >= leaderEndOffset)

@@ -5,7 +5,7 @@
  * <p><b>Structure.</b> {@link io.tidemark.replication.isr.IsrTracker} is the entry point, one for each leader epoch.
  * Fetches update the {@code ReplicaProgress} of the {@code Followers}. From that, {@code IsrPolicy} computes which
  * replicas belong into the ISR, {@code IsrNegotiation} proposes the change to the controllers, and
- * {@code HighWatermark} advances over what the maximal ISR has. {@code StaleLeaderCheck} detects that the leader is
+ * {@code HighWatermark} advances over what the maximal ISR has. {@code LeaderLease} detects that the leader is
  * cut off, and {@code ReadReplicaSelector} finds a follower for a consumer. The leaders of a shard share an {@link
  * io.tidemark.replication.isr.IsrContext} with its {@code SilentBrokers}. No request waits or is answered here.
  *

@@ -32,11 +32,6 @@ public interface ClusterMetadata {
         return false;
     }
 
-    /** Returns whether a reassignment is removing this broker from the replicas of a partition. */
-    default boolean isLeaving(TopicIdPartition partition) {
-        return false;
-    }
-
     /**
      * Returns whether this broker has had no response from the controllers for so long that they may have fenced it
      * and elected other leaders for its partitions.
@@ -53,18 +48,22 @@ public interface ClusterMetadata {
         return false;
     }
 
-    /** Returns how much longer than usual a running node may be silent, because the network is congested. */
-    default int congestionMs() {
-        return 0;
+    /**
+     * Returns whether the controllers have confirmed this broker so recently that they cannot have replaced a partition's
+     * leader: within half a session and the topic's {@code leader.failover.delay.ms}.
+     */
+    default boolean holdsLease(TopicIdPartition partition) {
+        return true;
     }
 
-    /**
-     * Returns whether this process has resumed from a pause within the last {@code withinMs}.
-     *
-     * @param nowMs in milliseconds of the monotonic clock
-     */
-    default boolean wasPaused(long withinMs, long nowMs) {
-        return false;
+    /** Returns after how long a silence of this broker a partition has another leader. */
+    default long replacedAfterMs(TopicIdPartition partition) {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Returns the node's allowance: how much longer than usual a running broker may be silent. */
+    default int allowanceMs() {
+        return 0;
     }
 
     /**
@@ -90,32 +89,6 @@ public interface ClusterMetadata {
      * that it no longer assumes this.
      */
     default void reportStaleLeader(TopicIdPartition partition, boolean isDoubted) {}
-
-    /**
-     * Reports that a leader has a writer with acks 0 or 1, or an old client, so that the controllers are slower to
-     * replace it.
-     *
-     * @param nowMs in milliseconds of the monotonic clock
-     */
-    default void reportAsyncWrite(TopicIdPartition partition, long nowMs) {}
-
-    /**
-     * Reports that the followers of a leader do not keep up with its writers. If those use acks 0 or 1, the controllers do
-     * not move the leadership without need.
-     *
-     * @param nowMs in milliseconds of the monotonic clock
-     */
-    default void reportBacklog(TopicIdPartition partition, long nowMs) {}
-
-    /** Returns whether the controllers can be expected to record an {@linkplain #reportAsyncWrite async write}, and have not done so yet. */
-    default boolean awaitsAsyncTopic(TopicIdPartition partition) {
-        return false;
-    }
-
-    /** Returns whether the controllers know of such writers, and an outage is still too short to replace this leader. */
-    default boolean survivesShortOutage(TopicIdPartition partition) {
-        return false;
-    }
 
     /**
      * Returns whether this broker leads the partition, but has lost the controllers and a member of the ISR. If so, it

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * The role that a replica has now. It makes the transitions that registrations and failures of the disk cause, which
  * the package documentation draws, and passes the events of the log to the role. Owned by the shard.
  */
-final class CurrentRole implements LogJobs.Owner {
+final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentRole.class);
 
     private final ReplicaContext context;
@@ -53,11 +53,7 @@ final class CurrentRole implements LogJobs.Owner {
         this.local = local;
         this.traffic = traffic;
         this.pending = new PendingRequests(fetches, new PendingProduces(), new PendingDeletes(),
-                new WriteGate(context.isr().window(),
-                        () -> role instanceof Leader leader && leader.isCommitting(),
-                        () -> role instanceof Leader leader && leader.isAwaitingTransfers(),
-                        () -> role instanceof Leader ? local.appendDelayMs(local.diskShare(), true) : 0,
-                        () -> role instanceof Leader leader ? leader.neededSpanMs() : 0));
+                new WriteGate(context.isr().window(), this));
         this.trimming = new LogTrimming(context.jobs(), local, fetches::wake, this::goOffline, this::flushed,
                 this::applyRetention);
         this.isLogHeld = isLogHeld;
@@ -202,6 +198,27 @@ final class CurrentRole implements LogJobs.Owner {
         pending.gate().admit(write);
         if (pending.gate().isHolding() && role instanceof Leader leader)
             leader.watchHeldWrites();
+    }
+
+    @Override
+    public boolean isCommitting() {
+        return role instanceof Leader leader && leader.isCommitting();
+    }
+
+    @Override
+    public boolean isAwaitingTransfers() {
+        return role instanceof Leader leader && leader.isAwaitingTransfers();
+    }
+
+    @Override
+    public long diskDelayMs(Object connection) {
+        return role instanceof Leader ? local.appendDelayMs(connection, true) : 0;
+    }
+
+    @Override
+    public void chargeDisk(Object connection, int bytes) {
+        if (role instanceof Leader)
+            local.chargeDisk(connection, bytes);
     }
 
     /** Returns whether all that it has received is written, and for a leader also committed and answered. */

@@ -7,7 +7,6 @@ import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOutcome.Refused;
 import io.tidemark.replication.record.RecordBatch;
-import io.tidemark.replication.replica.DiskShare;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.FetchPosition;
@@ -30,6 +29,8 @@ final class Follower implements PartitionRole {
     /** How long a follower without room on its disk waits before it checks again, in milliseconds. */
     static final long ROOM_CHECK_MS = 1_000;
 
+    /** All followers for which no writer waits are one writer of their disk. */
+    private static final Object CATCHING_UP = new Object();
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
 
     private final int brokerId;
@@ -88,11 +89,11 @@ final class Follower implements PartitionRole {
                 : local.log().logEndOffset() < leaderHighWatermark;
     }
 
-    /** Returns its part of a slow disk. It has one of its own if writers wait for it, in the ISR or to complete that. */
-    DiskShare diskShare() {
+    /** Returns with whom it takes turns at a slow disk: its topic if writers wait for it, in the ISR or to complete that. */
+    Object diskWriter() {
         boolean isAwaited = registration.isr().contains(brokerId)
                 || registration.isr().size() < local.minInsyncReplicas(registration.replicas().size());
-        return isAwaited ? local.diskShare() : local.catchUpShare();
+        return isAwaited ? local.id().topicId() : CATCHING_UP;
     }
 
     /**

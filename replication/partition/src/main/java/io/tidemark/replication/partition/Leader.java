@@ -94,7 +94,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         tiering.end();
         isr.end();
         timer.cancel();
-        appends.delayedAcks().end();
         appends.refuseUnwritten();
     }
 
@@ -179,17 +178,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     private void checkPending() {
         if (isr.isUnderMinIsr())
-            produces.failIf(PendingProduce::isSafeToRetry, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+            produces.failIf(each -> each.requiresCommit() && each.isSafeToRetry(),
+                    Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
         flushed();
         recheckGate();
-    }
-
-    int roundTripMs() {
-        return isr.roundTripMs();
-    }
-
-    long neededSpanMs() {
-        return isr.neededSpanMs();
     }
 
     private void recheckGate() {
@@ -205,11 +197,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     @Override
     public void isrCommitted(PartitionRegistration later) {
         update(later);
-    }
-
-    @Override
-    public boolean hasOverrun() {
-        return gate.hasOverrun();
     }
 
     @Override
@@ -268,7 +255,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         trimCopyBelow(highWatermark);
         gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
         produces.complete(highWatermark);
-        appends.delayedAcks().release(highWatermark);
         fetches.wake();
         return true;
     }
@@ -417,9 +403,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         advanceHighWatermark();
         deletes.check();
         isr.checkLag();
-        appends.delayedAcks().release(local.log().highWatermark());
-        if (gate.hasBacklog())
-            context.cluster().reportBacklog(local.id(), context.nowMs());
         recheckGate();
     }
 
@@ -443,7 +426,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         if (isPause)
             isr.stalled();
         isr.timerFired(lateMs, isPause);
+        if (!produces.isEmpty() && appends.isCertainToLead())
+            produces.completeLeased();
         produces.expire(context.nowMs());
+        appends.expireUnwritten();
         deletes.expire();
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.
         advanceHighWatermark();

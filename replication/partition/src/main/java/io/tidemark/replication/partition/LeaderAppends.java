@@ -15,6 +15,7 @@ import io.tidemark.replication.space.Room;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * each request is answered or joins the {@link PendingProduces}. Owned by the shard; ends with the leader epoch.
  */
 final class LeaderAppends {
-    /** The time between two reports that the partition belongs to an async topic. */
-    static final int ASYNC_REPORT_INTERVAL_MS = 60_000;
+    /** The errors that rest on a producer's state in the log. Most clients treat them as fatal. */
+    private static final Set<Errors> OF_PRODUCER_STATE = Set.of(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
+            Errors.UNKNOWN_PRODUCER_ID, Errors.INVALID_PRODUCER_EPOCH, Errors.INVALID_TXN_STATE);
 
     private final ReplicaContext context;
     private final LocalReplica local;
@@ -35,10 +37,10 @@ final class LeaderAppends {
     private final WriteGate gate;
     private final LeaderTimer timer;
     private final RefusedFirstBatches refusedBatches;
-    private final DelayedAcks delayedAcks;
     private List<PendingProduce> appendedThisTurn = new ArrayList<>(0);
     private List<PendingProduce> spare = new ArrayList<>(0);
-    private long nextAsyncReportMs = Long.MIN_VALUE;
+    /** Whether the log may still use the buffer of a request. */
+    private boolean isAnyStaged;
 
     LeaderAppends(ReplicaContext context, LocalReplica local, ReplicaTraffic traffic, IsrTracker isr,
             LeaderTiering tiering, PendingRequests pending, LeaderTimer timer) {
@@ -51,11 +53,6 @@ final class LeaderAppends {
         this.gate = pending.gate();
         this.timer = timer;
         this.refusedBatches = new RefusedFirstBatches(local);
-        this.delayedAcks = new DelayedAcks(context, local.id(), isr);
-    }
-
-    DelayedAcks delayedAcks() {
-        return delayedAcks;
     }
 
     /** Stages a batch whose leader epoch has been checked, or refuses it. */
@@ -71,8 +68,6 @@ final class LeaderAppends {
             refuse(request, error);
             return;
         }
-        if (request.listener().isDuplicatedByRetry() && isr.registration().replicas().size() > 1)
-            local.writes().keepShardsResponsive(context.nowMs());
         isr.beforeAppend();
         int bytes = request.records().remaining();
         switch (local.log().append(request.records(), isr.registration().leaderEpoch(), request.origin())) {
@@ -137,17 +132,18 @@ final class LeaderAppends {
     private void countAppended(long records, int bytes) {
         traffic.appended(records, bytes);
         gate.appended(bytes);
-        local.diskShare().appended(bytes);
     }
 
     /** Checks before the append: a refused batch is not in the log, so its producer can safely retry it. */
     private Errors admit(ProduceRequest request) {
-        if (request.acks() == ProduceRequest.ALL) {
-            if (isr.isStillStale())
+        boolean requiresCommit = request.acks() == ProduceRequest.ALL;
+        if (requiresCommit || (request.origin() == AppendOrigin.CLIENT && !isr.holdsLease())) {
+            if (requiresCommit ? isr.isStillStale() : isr.checkStale())
                 return Errors.NOT_LEADER_OR_FOLLOWER;
-            if (isr.isUnderMinIsr())
+            if (requiresCommit && isr.isUnderMinIsr())
                 return Errors.NOT_ENOUGH_REPLICAS;
-            if (produces.size() + appendedThisTurn.size() >= context.limits().maxWaitingProduces())
+            if (request.acks() != 0
+                    && produces.size() + appendedThisTurn.size() >= context.limits().maxWaitingProduces())
                 return Errors.REQUEST_TIMED_OUT;
         }
         // A marker may have to read the transaction index. Its coordinator sends it again.
@@ -173,12 +169,23 @@ final class LeaderAppends {
     void refuse(ProduceRequest request, Errors error) {
         if (request.origin() == AppendOrigin.CLIENT)
             recordRefused(request.records());
-        request.refuse(
-                error == Errors.KAFKA_STORAGE_ERROR ? tiering.withoutRoom() : ProduceResult.failed(error));
+        request.refuse(error == Errors.KAFKA_STORAGE_ERROR ? tiering.withoutRoom()
+                : ProduceResult.failed(mayBeOutdated(request, error) ? Errors.NOT_LEADER_OR_FOLLOWER : error));
     }
 
     private void refuse(ProduceRequest request, Errors error, String why) {
-        request.refuse(new ProduceResult(error, why, -1, -1, -1, tiering.logStartOffset()));
+        request.refuse(mayBeOutdated(request, error) ? ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER)
+                : new ProduceResult(error, why, -1, -1, -1, tiering.logStartOffset()));
+    }
+
+    /** Returns whether a client's batch may seem wrong only because a successor has the batches before it. */
+    private boolean mayBeOutdated(ProduceRequest request, Errors error) {
+        return request.origin() == AppendOrigin.CLIENT && OF_PRODUCER_STATE.contains(error) && !isCertainToLead();
+    }
+
+    /** The lease rests on the newest image, which may have ended this epoch without the shard knowing yet. */
+    boolean isCertainToLead() {
+        return isr.holdsLease() && !context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch());
     }
 
     /** Records a client's refused batch, so that later batches of its producer are refused until it is retried. */
@@ -196,6 +203,7 @@ final class LeaderAppends {
         boolean isUnbudgeted = request.listener().isUnbudgeted(request.records());
         if (isUnbudgeted)
             local.log().write();
+        isAnyStaged = true;
         appendedThisTurn.add(new PendingProduce(isUnbudgeted ? request.withoutRecords() : request, success,
                 isr.registration().leaderEpoch(), context.nowMs()));
     }
@@ -203,8 +211,13 @@ final class LeaderAppends {
     /** Writes all batches of the turn at once, then answers their requests or adds them to the pending ones. */
     void write() {
         local.log().write();
-        if (appendedThisTurn.isEmpty() || local.writes().isBlocked())
+        isAnyStaged = false;
+        if (appendedThisTurn.isEmpty())
             return;
+        if (local.writes().isBlocked()) {
+            appendedThisTurn.forEach(each -> timer.fireBy(each.deadlineMs()));
+            return;
+        }
         // The shard may have been stuck, in this write or before it, while the metadata that ends this epoch was queued.
         if (context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch())) {
             refuseUnwritten();
@@ -217,28 +230,28 @@ final class LeaderAppends {
         spare = written;
     }
 
+    /** Fails the requests whose timeouts have expired while the disk is blocked. Their batches may still be written. */
+    void expireUnwritten() {
+        if (appendedThisTurn.isEmpty() || isAnyStaged || !local.writes().isBlocked())
+            return;
+        List<PendingProduce> expired = new ArrayList<>();
+        appendedThisTurn.removeIf(each -> each.deadlineMs() <= context.nowMs() && expired.add(each));
+        appendedThisTurn.forEach(each -> timer.fireBy(each.deadlineMs()));
+        fail(expired, Errors.REQUEST_TIMED_OUT);
+    }
+
     private void written(PendingProduce produce) {
-        produce.request().listener().recordsDone();
-        boolean isUnreplicated = produce.request().acks() != ProduceRequest.ALL;
-        if (isUnreplicated || produce.request().listener().isLostOnFailover())
-            reportAsyncWrite(produce);
-        if (isUnreplicated)
-            delayedAcks.acknowledge(produce);
-        else if (isr.isUnderMinIsr() && produce.isSafeToRetry())
+        ProduceRequest request = produce.request();
+        request.listener().recordsDone();
+        if (!produce.requiresCommit()
+                && (request.acks() == 0 || request.origin() != AppendOrigin.CLIENT || isr.holdsLease()))
+            produce.succeed();
+        else if (produce.requiresCommit() && isr.isUnderMinIsr() && produce.isSafeToRetry())
             produce.fail(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
         else if (produce.requiredOffset() <= local.log().highWatermark())
             produce.succeed();
         else
             await(produce);
-    }
-
-    private void reportAsyncWrite(PendingProduce produce) {
-        if (produce.sinceMs() >= nextAsyncReportMs && produce.request().origin() == AppendOrigin.CLIENT
-                && isr.registration().replicas().size() > 1) {
-            nextAsyncReportMs = produce.sinceMs() + ASYNC_REPORT_INTERVAL_MS;
-            context.cluster().reportAsyncWrite(local.id(), produce.sinceMs());
-            delayedAcks.onReported(produce.sinceMs());
-        }
     }
 
     private void await(PendingProduce produce) {
@@ -250,7 +263,10 @@ final class LeaderAppends {
     void refuseUnwritten() {
         List<PendingProduce> unwritten = appendedThisTurn;
         appendedThisTurn = new ArrayList<>(0);
-        Errors error = local.log().isOffline() ? Errors.KAFKA_STORAGE_ERROR : Errors.NOT_LEADER_OR_FOLLOWER;
+        fail(unwritten, local.log().isOffline() ? Errors.KAFKA_STORAGE_ERROR : Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    private static void fail(List<PendingProduce> unwritten, Errors error) {
         for (PendingProduce each : unwritten) {
             each.request().listener().recordsDone();
             each.fail(ProduceResult.failed(error));

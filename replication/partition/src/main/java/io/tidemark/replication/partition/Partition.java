@@ -157,11 +157,6 @@ public final class Partition {
         return role.get() instanceof Leader leader ? leader.followers() : List.of();
     }
 
-    /** Returns the longest known round-trip time to an in-sync follower; 0 unless this replica leads. */
-    public int followerRoundTripMs() {
-        return role.get() instanceof Leader leader ? leader.roundTripMs() : 0;
-    }
-
     public BackpressureView backpressure() {
         context.shard().requireOwner(this);
         return role.backpressure();
@@ -300,7 +295,7 @@ public final class Partition {
     // ---- writing
 
     /**
-     * Lets a client's write proceed to {@link #append} once the followers have made room for it. Coordinators' records
+     * Lets a client's write proceed to {@link #append} once the disk and the followers have room for it. Coordinators' records
      * and transaction markers do not wait here.
      */
     public void admit(IncomingWrite write) {

@@ -19,9 +19,14 @@ record PendingProduce(ProduceRequest request, ProduceResult success, int leaderE
         return sinceMs + Math.max(0, request.timeoutMs());
     }
 
+    /** Whether it waits for the followers even while its leader holds the lease. */
+    boolean requiresCommit() {
+        return request.acks() == ProduceRequest.ALL;
+    }
+
     /** Whether an early error is harmless: the client sends the batch again, and it is stored once. */
     boolean isSafeToRetry() {
-        return request.listener().isSafeToRetry();
+        return !request.listener().isDuplicatedByRetry();
     }
 
     void succeed() {
@@ -30,6 +35,6 @@ record PendingProduce(ProduceRequest request, ProduceResult success, int leaderE
 
     void fail(ProduceResult result) {
         request.listener().failedAfterAppend(result,
-                new UncommittedBatch(leaderEpoch, success, sinceMs, deadlineMs()));
+                new UncommittedBatch(leaderEpoch, success, deadlineMs()));
     }
 }

@@ -64,11 +64,20 @@ final class PendingProduces {
     }
 
     void failIf(Predicate<PendingProduce> condition, Errors error) {
-        List<PendingProduce> failed = new ArrayList<>(0);
-        Predicate<PendingProduce> collect = each -> condition.test(each) && failed.add(each);
+        for (PendingProduce each : removeIf(condition)) each.fail(ProduceResult.failed(error));
+    }
+
+    /** Completes the requests with acks=1, which have waited only because the leader did not hold its lease. */
+    void completeLeased() {
+        removeIf(each -> !each.requiresCommit()).forEach(PendingProduce::succeed);
+    }
+
+    private List<PendingProduce> removeIf(Predicate<PendingProduce> condition) {
+        List<PendingProduce> removed = new ArrayList<>(0);
+        Predicate<PendingProduce> collect = each -> condition.test(each) && removed.add(each);
         appended.removeIf(collect);
         repeated.removeIf(collect);
-        for (PendingProduce each : failed) each.fail(ProduceResult.failed(error));
+        return removed;
     }
 
     /** Returns the earliest deadline, or {@link #NEVER} if there are no requests. */

@@ -3,8 +3,6 @@ package io.tidemark.replication.partition;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
-import io.tidemark.replication.flow.WriterRecovery;
-import io.tidemark.replication.isr.FollowerDistances;
 import io.tidemark.replication.isr.IsrContext;
 import io.tidemark.replication.isr.SlowBrokers;
 import io.tidemark.replication.metadata.ClusterMetadata;
@@ -12,7 +10,7 @@ import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairPorts;
 import io.tidemark.replication.repair.RepairSource;
-import io.tidemark.replication.replica.DiskShares;
+import io.tidemark.replication.replica.DiskTurns;
 import io.tidemark.replication.replica.JobContext;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.throttle.ReplicationThrottles;
@@ -43,7 +41,7 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
             ReplicationThrottles throttles) {
         this(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits, throttles,
                 new TurnWrites(shard), new IsrContext(shard, clock, limits, cluster, proposer),
-                new JobContext(shard, clock, io, limits, new DiskShares(clock)),
+                new JobContext(shard, clock, io, limits, new DiskTurns(clock)),
                 new RepairPorts(shard, clock), new ShardTraffic(),
                 null);
     }
@@ -56,10 +54,9 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
     }
 
     /** Returns this context with the state that all shards of the broker share. */
-    public ReplicaContext with(SlowBrokers slowBrokers, FollowerDistances distances,
-            WriterRecovery recovery) {
+    public ReplicaContext with(SlowBrokers slowBrokers) {
         return new ReplicaContext(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits,
-                throttles, turnWrites, isr.with(slowBrokers, distances, recovery), jobs, repairs, traffic,
+                throttles, turnWrites, isr.with(slowBrokers), jobs, repairs, traffic,
                 tier);
     }
 

@@ -51,7 +51,7 @@ public final class ReplicaFetching {
             return 0;
         if (!follower.hasRoom())
             return Follower.ROOM_CHECK_MS;
-        return Math.max(local.appendDelayMs(follower.diskShare(), false),
+        return Math.max(local.appendDelayMs(follower.diskWriter(), false),
                 follower.isBehind() ? traffic.throttle().fetchDelayMs() : 0);
     }
 
@@ -64,8 +64,9 @@ public final class ReplicaFetching {
     public boolean fetched(FetchPosition position, LeaderResponse response) {
         shard.requireOwner(local.id());
         traffic.receivedFromLeader(response.records().remaining());
+        // Followers get twice a client's rate, so that they can catch up.
         if (role.get() instanceof Follower follower)
-            follower.diskShare().copied(response.records().remaining());
+            local.chargeDisk(follower.diskWriter(), response.records().remaining() / 2);
         return role.serve(now -> now instanceof Follower follower && !jobs.isLogHeld()
                 && step(follower, follower.fetched(position, response)), _ -> false);
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param io runs flushes, truncations and copies; it may reject tasks
  */
 public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimits limits,
-        DiskShares diskShares) {
+        DiskTurns diskTurns) {
     /** Work that may block, for an I/O thread. */
     public interface BlockingWork {
         void run() throws IOException;

@@ -33,7 +33,6 @@ public final class LocalReplica {
     private final String originalName;
     private final ReplicaRepair repair;
     private final Runnable onFlushed;
-    private final DiskShare diskShare;
     private final DeletionQueue deletions;
     private final Runnable wakeReaders;
     private PartitionLog log;
@@ -66,7 +65,6 @@ public final class LocalReplica {
         };
         this.log = log;
         this.directory = directory;
-        this.diskShare = context.diskShares().newShare(id, this::writes);
         this.deletions = new DeletionQueue(context);
         this.flushes = flushesOf(log);
         this.minInsyncReplicas = minInsyncReplicas;
@@ -196,18 +194,15 @@ public final class LocalReplica {
         return deletions;
     }
 
-    /** As {@link DiskShare#delayMs}, and also delays a replica that closes segments faster than they are flushed. */
-    public long appendDelayMs(DiskShare share, boolean isLeader) {
-        return Math.max(share.delayMs(), flushes.isOutpaced(isLeader) ? ROLL_CHECK_MS : 0);
+    /** As {@link DiskTurns#delayMs}, and also delays a replica that closes segments faster than they are flushed. */
+    public long appendDelayMs(Object writer, boolean isLeader) {
+        return Math.max(context.diskTurns().delayMs(writes(), writer),
+                flushes.isOutpaced(isLeader) ? ROLL_CHECK_MS : 0);
     }
 
-    public DiskShare diskShare() {
-        return diskShare;
-    }
-
-    /** Returns the share that it has with others while it follows and no writer waits for it. */
-    public DiskShare catchUpShare() {
-        return context.diskShares().forCatchingUp(directory);
+    /** Counts bytes towards a writer's turn at the disk. */
+    public void chargeDisk(Object writer, int bytes) {
+        context.diskTurns().charge(writes(), writer, bytes);
     }
 
     /** Returns which records the disk under its log has room for. */

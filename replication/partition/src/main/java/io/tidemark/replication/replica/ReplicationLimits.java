@@ -7,9 +7,7 @@ package io.tidemark.replication.replica;
  *     leaves the ISR
  * @param quickLagMs a follower that has not fetched for this long, while a produce request with acks=all waits for
  *     it, is removed from the ISR if enough members remain
- * @param firstQuickLagMs the quick lag when a shard's first writers wait; it falls to the usual one within seconds
- * @param replacedAfterMs a leader whose ISR proposal has been unsettled for this long, while followers are silent,
- *     assumes that it has been replaced
+ * @param warmUpMs for how long after a shard's first writers have waited its followers count as busy
  * @param isrRetryMs how long a leader waits before it repeats an ISR proposal that was refused or had no response
  * @param ioRetryMs how long a replica waits before it submits work again that the I/O threads have rejected
  * @param maxWaitingProduces the maximum of pending produce requests per partition; further ones are refused
@@ -19,16 +17,11 @@ package io.tidemark.replication.replica;
  *     flush by {@code flush.ms}; 1 flushes them exactly when they are due
  * @param shards the number of the node's shards, which share its links to the followers
  */
-public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long firstQuickLagMs,
-        long replacedAfterMs, long isrRetryMs, long ioRetryMs,
-        int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs, int shards) {
-    /**
-     * How long an isolated leader delays acknowledgements that could lose records. Kafka's writers notice no failure of
-     * the network that is shorter than its session of 9 s; the rest is time to reconnect and to learn of a new leader.
-     */
-    public static final int SHORT_OUTAGE_MS = 12_000;
+public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long warmUpMs, long isrRetryMs,
+        long ioRetryMs, int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs,
+        int shards) {
 
-    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 10_000, 1_150, 100, 20,
+    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 5_000, 100, 20,
             10_000,
             10_000, 100, 1, 1);
 
@@ -41,9 +34,6 @@ public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long 
         if (quickLagMs < 1 || quickLagMs > replicaLagTimeMaxMs)
             throw new IllegalArgumentException(
                     "quick lag " + quickLagMs + " ms, lag " + replicaLagTimeMaxMs + " ms");
-        if (replacedAfterMs < quickLagMs)
-            throw new IllegalArgumentException(
-                    "replaced after " + replacedAfterMs + " ms, quick lag " + quickLagMs + " ms");
         if (isrRetryMs < 1 || ioRetryMs < 1)
             throw new IllegalArgumentException("the retry backoff must be positive");
         if (maxWaitingProduces < 1 || maxWaitingFetches < 1 || maxWaitingDeletes < 1)

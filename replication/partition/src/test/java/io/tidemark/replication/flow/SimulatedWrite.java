@@ -15,10 +15,15 @@ import org.apache.kafka.common.protocol.Errors;
  * @param isDisconnected whether the client's connection has closed
  */
 public record SimulatedWrite(Partition partition, ProduceRequest request, BooleanSupplier isDisconnected,
-        Object connection) implements IncomingWrite {
+        Object connection, long deadlineMs) implements IncomingWrite {
     /** Creates a write that keeps its order with all others that are created in this way. */
     public SimulatedWrite(Partition partition, ProduceRequest request, BooleanSupplier isDisconnected) {
         this(partition, request, isDisconnected, partition);
+    }
+
+    public SimulatedWrite(Partition partition, ProduceRequest request, BooleanSupplier isDisconnected,
+            Object connection) {
+        this(partition, request, isDisconnected, connection, Long.MAX_VALUE / 2);
     }
 
     /**

@@ -69,6 +69,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     static final int MAX_IO_TASKS = 11;
 
     static final int MAX_LOADS = 200;
+    static final int REPLACED_AFTER_MS = 2_000;
 
     static final Uuid TOPIC_ID = Uuid.fromString("AAAAAAAAAAAAAAAAAAAAAQ");
 
@@ -95,17 +96,12 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     /** Whether the replica has reported damage. */
     public boolean isDamaged;
 
-    boolean isSessionExpired;
-    boolean mayLackElections;
-    boolean isLeaving;
-    int backlogReports;
+    boolean holdsLease = true;
+    int allowanceMs;
+    int failoverDelayMs;
     long answeredMs = Long.MAX_VALUE;
-    long resumedMs = Long.MIN_VALUE;
     boolean isLeaderStale;
     boolean isLedByAnother;
-    int asyncReports;
-    boolean survivesShortOutage;
-    boolean awaitsAsyncTopic;
 
     /** Brokers that a reassignment adds. */
     final Set<Integer> adding = new HashSet<>();
@@ -176,7 +172,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     private ReplicaContext newContext() {
         Executor io = process.pool("io", 1, MAX_IO_TASKS - 1, 0);
-        ReplicationLimits limits = new ReplicationLimits(10_000, 500, 500, 1_500, 100, 20, 4, 2, 2, 1, 1);
+        ReplicationLimits limits = new ReplicationLimits(10_000, 500, 0, 100, 20, 4, 2, 2, 1, 1);
         return extension.apply(this,
                 new ReplicaContext(SELF, shard, scheduler.clock(), io, new FailingFaultHandler(),
                         this, this, this, limits, throttles)
@@ -251,13 +247,18 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     @Override
-    public boolean isSessionExpired() {
-        return isSessionExpired;
+    public boolean holdsLease(TopicIdPartition id) {
+        return holdsLease;
     }
 
     @Override
-    public boolean mayLackElections() {
-        return mayLackElections;
+    public long replacedAfterMs(TopicIdPartition id) {
+        return REPLACED_AFTER_MS + failoverDelayMs;
+    }
+
+    @Override
+    public int allowanceMs() {
+        return allowanceMs;
     }
 
     @Override
@@ -267,11 +268,6 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(scheduler.clock().monotonicNanos());
-    }
-
-    @Override
-    public boolean wasPaused(long withinMs, long nowMs) {
-        return resumedMs >= nowMs - withinMs;
     }
 
     @Override
@@ -285,26 +281,6 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     @Override
-    public void reportAsyncWrite(TopicIdPartition partition, long nowMs) {
-        asyncReports++;
-    }
-
-    @Override
-    public void reportBacklog(TopicIdPartition partition, long nowMs) {
-        backlogReports++;
-    }
-
-    @Override
-    public boolean awaitsAsyncTopic(TopicIdPartition partition) {
-        return awaitsAsyncTopic;
-    }
-
-    @Override
-    public boolean survivesShortOutage(TopicIdPartition partition) {
-        return survivesShortOutage;
-    }
-
-    @Override
     public boolean mayJoinIsr(int brokerId, long brokerEpoch) {
         return isAlive(brokerId) && registered.getOrDefault(brokerId, -1L) == brokerEpoch;
     }
@@ -312,11 +288,6 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     @Override
     public boolean isAlive(int brokerId) {
         return alive.contains(brokerId);
-    }
-
-    @Override
-    public boolean isLeaving(TopicIdPartition partition) {
-        return isLeaving;
     }
 
     @Override
@@ -456,12 +427,6 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         public final List<ProduceResult> results = new ArrayList<>();
         int recordsDone;
         boolean isDuplicatedByRetry;
-        boolean isLostOnFailover;
-
-        @Override
-        public boolean isLostOnFailover() {
-            return isLostOnFailover;
-        }
 
         @Override
         public boolean isDuplicatedByRetry() {

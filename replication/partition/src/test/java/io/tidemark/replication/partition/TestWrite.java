@@ -12,7 +12,7 @@ final class TestWrite implements IncomingWrite {
     final ProduceResults results = new ProduceResults();
     String writer = "loader";
     long heldMs;
-    long deadlineMs = NO_DEADLINE;
+    long deadlineMs = Long.MAX_VALUE / 2;
     boolean isAbandoned;
     boolean isDropped;
     boolean hasProceeded;
@@ -39,11 +39,6 @@ final class TestWrite implements IncomingWrite {
     @Override
     public boolean awaitsReplication() {
         return acks == ProduceRequest.ALL;
-    }
-
-    @Override
-    public boolean risksDuplicate() {
-        return results.isDuplicatedByRetry;
     }
 
     @Override

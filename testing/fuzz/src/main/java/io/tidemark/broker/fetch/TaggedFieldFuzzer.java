@@ -2,19 +2,14 @@ package io.tidemark.broker.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.metadata.record.AsyncTopics;
-import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.controller.call.AsyncTopicsField;
-import io.tidemark.controller.call.LeadershipDoubtField;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -36,10 +31,9 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
         report.addTopicsBuilder().setName("orders").addPartitions(3);
         BrokerHeartbeatRequestData heartbeat = new BrokerHeartbeatRequestData();
         StallFields.add(heartbeat, report.build());
-        BrokerHeartbeatRequestData withTopics = new BrokerHeartbeatRequestData();
-        AsyncTopicsField.add(withTopics,
-                AsyncTopics.newBuilder().addIds(UuidValues.of(Uuid.ONE_UUID)).build());
-        return Stream.of(fetch, partition, heartbeat, withTopics)
+        BrokerHeartbeatResponseData lease = new BrokerHeartbeatResponseData();
+        new LeaseTerms(1, 1_500, 7_000, 4).addTo(lease);
+        return Stream.of(fetch, partition, heartbeat, lease)
                 .map(each -> each.unknownTaggedFields().getFirst())
                 .map(field -> FuzzInput.of(field.tag() - FIRST_TAG, field.data())).toList();
     }
@@ -48,7 +42,7 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
     public boolean accepts(byte[] input) {
         FuzzInput in = new FuzzInput(input);
         RawTaggedField field = new RawTaggedField(FIRST_TAG + in.index(256), in.rest());
-        return isPipelining(field) || isStallReport(field) || isAsyncTopics(field)
+        return isPipelining(field) || isStallReport(field) || isLease(field) 
                 || ShardHints.of(with(field, new FetchResponseData.PartitionData())) != ShardHints.NONE;
     }
 
@@ -66,7 +60,6 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
         BrokerHeartbeatResponseData response = with(field, new BrokerHeartbeatResponseData());
         if (StallFields.wantsProbe(response))
             assertThat(StallFields.isAcknowledged(response)).isTrue();
-        assertThat(LeadershipDoubtField.read(response)).isNotNegative();
         StallReport report = StallFields.read(with(field, new BrokerHeartbeatRequestData()));
         if (report == null)
             return false;
@@ -76,10 +69,10 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
         return true;
     }
 
-    private static boolean isAsyncTopics(RawTaggedField field) {
-        Optional<AsyncTopics> topics = AsyncTopicsField.read(with(field, new BrokerHeartbeatRequestData()));
-        topics.ifPresent(each -> assertThat(each.getUnknownFields().asMap()).isEmpty());
-        return topics.isPresent();
+    private static boolean isLease(RawTaggedField field) {
+        LeaseTerms terms = LeaseTerms.read(with(field, new BrokerHeartbeatResponseData()));
+        assertThat(List.of(terms.doubtMs(), terms.sessionMs(), terms.failoverDelayMs())).allMatch(ms -> ms >= 0);
+        return !terms.equals(LeaseTerms.NONE);
     }
 
     private static <T extends Message> T with(RawTaggedField field, T message) {

@@ -14,7 +14,6 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metadata.record.Listener;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,8 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -44,6 +41,8 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
     private static final short FIRST_WITH_ALL_AS_NULL = 1;
     private static final short FIRST_WITH_LISTENER_NOT_FOUND = 6;
     private static final short FIRST_BY_ID = 12;
+
+    private static final int FIND_OUT_POLL_MS = 10;
 
     private final MetadataCache images;
     private final TopicCreator creator;
@@ -74,17 +73,20 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
 
     @Override
     public void handle(ApiRequest<MetadataRequestData> request, Responder<MetadataResponseData> responder) {
+        if (namesTopics(request) && images.isFindingOut()) {
+            request.connection().shard().schedule(FIND_OUT_POLL_MS, () -> handle(request, responder));
+            return;
+        }
         ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
         MetadataRequestData requested = request.body();
         MetadataResponseData response = new MetadataResponseData().setClusterId(view.image().clusterId());
-        addBrokers(response, view, request);
         if (requested.includeClusterAuthorizedOperations())
             response.setClusterAuthorizedOperations(AuthorizedOperations.ON_CLUSTER);
         if (wantsAll(requested, request.version()))
             view.image().topics().names().forEach(name -> addTopic(response, view, name, request));
         else
             new NamedTopics(view, request, response).addAll();
-        LeaderReferrals.addIfDue(response, view, images, request);
+        addBrokers(response, view, request);
         responder.respond(response);
     }
 
@@ -95,7 +97,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
 
     private void addBrokers(MetadataResponseData response, ClusterView view,
             ApiRequest<MetadataRequestData> request) {
-        List<BrokerImage> reachable = namesTopics(request) ? preferred(view, request) : view.reachable();
+        List<BrokerImage> reachable = namesTopics(request) ? preferred(view, response) : view.reachable();
         response.setControllerId(controllerId(reachable, request));
         for (BrokerImage each : BrokerRetention.isNeededBy(request) ? view.registered() : reachable) {
             Listener address = each.listener(view.listenerName()).orElseThrow();
@@ -116,30 +118,26 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
 
     /**
      * Returns the brokers that clients should send further requests to. Leaves out this broker while its metadata may
-     * be stale, unless it keeps a requested topic: that topic's writers need its address.
+     * be stale, unless the response names it as a leader.
      */
-    private List<BrokerImage> preferred(ClusterView view, ApiRequest<MetadataRequestData> request) {
+    private List<BrokerImage> preferred(ClusterView view, MetadataResponseData response) {
         List<BrokerImage> reachable = view.reachable();
-        if (!images.hasStaleLeaders()
-                || requestedTopics(view.image().topics(), request).anyMatch(this::keepsAnyLeader))
+        if (!images.hasStaleLeaders() || response.topics().stream().flatMap(each -> each.partitions().stream())
+                .anyMatch(each -> each.leaderId() == images.brokerId()))
             return reachable;
         List<BrokerImage> others = reachable.stream().filter(each -> each.id() != images.brokerId()).toList();
         return others.isEmpty() ? reachable : others;
     }
 
-    private static Stream<TopicImage> requestedTopics(TopicsImage topics,
-            ApiRequest<MetadataRequestData> request) {
-        if (wantsAll(request.body(), request.version()))
-            return topics.names().stream().flatMap(name -> Stream.ofNullable(topics.topic(name)));
-        return request.body().topics().stream().flatMap(each -> Stream.ofNullable(
-                NamedTopics.hasId(each) ? topics.topic(each.topicId())
-                        : topics.topic(String.valueOf(each.name()))));
-    }
-
-    private boolean keepsAnyLeader(TopicImage topic) {
-        return images.keepsLeadershipOf(topic.id())
-                && IntStream.range(0, topic.partitions().size())
-                        .anyMatch(index -> topic.partitions().get(index).leader() == images.brokerId());
+    /**
+     * Returns the leader to name. A stale one names its likely successor, which leads or has newer metadata. If it named
+     * none, some clients would fail their records at once, and others would keep asking this broker.
+     */
+    private int leaderOf(TopicImage topic, int index, ClusterView view) {
+        PartitionImage partition = topic.partitions().get(index);
+        int successor = images.isProbablyReplaced(topic, index) ? view.likelySuccessor(partition)
+                : PartitionImage.NO_LEADER;
+        return successor == PartitionImage.NO_LEADER ? partition.leader() : successor;
     }
 
     private void addTopic(MetadataResponseData response, ClusterView view, String name,
@@ -173,23 +171,22 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
         List<Integer> replicas = onlyReachable ? view.reachable(partition.replicas())
                 : partition.replicas().toList();
         List<Integer> isr = onlyReachable ? view.reachable(partition.isr()) : partition.isr().toList();
-        boolean isStale = images.isLeaderStale(topic, index);
-        boolean hasLeader = !isStale && view.endpoint(partition.leader()).isPresent();
+        int leader = leaderOf(topic, index, view);
+        boolean hasLeader = view.endpoint(leader).isPresent();
         boolean isComplete = replicas.size() == partition.replicas().size()
                 && isr.size() == partition.isr().size();
         Errors error = isComplete ? Errors.NONE : Errors.REPLICA_NOT_AVAILABLE;
         return new MetadataResponsePartition().setPartitionIndex(index)
-                .setErrorCode((hasLeader ? error : noLeader(partition, view, version, isStale)).code())
-                .setLeaderId(hasLeader ? partition.leader() : MetadataResponse.NO_LEADER_ID)
+                .setErrorCode((hasLeader ? error : noLeader(partition, view, version)).code())
+                .setLeaderId(hasLeader ? leader : MetadataResponse.NO_LEADER_ID)
                 .setLeaderEpoch(partition.leaderEpoch())
                 .setReplicaNodes(replicas)
                 .setIsrNodes(isr)
                 .setOfflineReplicas(view.offlineReplicas(partition));
     }
 
-    private static Errors noLeader(PartitionImage partition, ClusterView view, short version,
-            boolean isStale) {
-        return !isStale && view.isAlive(partition.leader()) && version >= FIRST_WITH_LISTENER_NOT_FOUND
+    private static Errors noLeader(PartitionImage partition, ClusterView view, short version) {
+        return view.isAlive(partition.leader()) && version >= FIRST_WITH_LISTENER_NOT_FOUND
                 ? Errors.LISTENER_NOT_FOUND
                 : Errors.LEADER_NOT_AVAILABLE;
     }

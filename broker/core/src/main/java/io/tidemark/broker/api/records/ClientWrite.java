@@ -31,12 +31,7 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
 
     @Override
     public boolean awaitsReplication() {
-        return request.body().acks() == ProduceRequest.ALL;
-    }
-
-    @Override
-    public boolean risksDuplicate() {
-        return ProduceApi.risksDuplicate(append, request.body());
+        return append.acks() == ProduceRequest.ALL;
     }
 
     @Override
@@ -46,7 +41,7 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
 
     @Override
     public long deadlineMs() {
-        return append.deadlineMs();
+        return append.appendDeadlineMs();
     }
 
     @Override
@@ -67,6 +62,7 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
     @Override
     public void drop() {
         partition.recordRefused(append.openBatch());
-        append.refuse(Errors.REQUEST_TIMED_OUT, null);
+        append.refuse(Errors.REQUEST_TIMED_OUT,
+ "The batch was not appended, since the disk or the followers had no room in time.");
     }
 }

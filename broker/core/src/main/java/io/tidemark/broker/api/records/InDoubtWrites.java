@@ -34,10 +34,9 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches that were waiting for replication when their leader was replaced, and for which a needless error does
- * harm: the retry of one without a producer id is stored again, and {@linkplain OldProducers old producers} may not retry.
- * The new leader usually has many of them, so it is asked where the old epoch ends in its log. A batch before that end
- * succeeds once the high watermark has passed it; any other fails. Owned by the shard.
+ * The batches without a producer id that were waiting for replication when their leader was replaced. After an error their
+ * retries would be stored again. The new leader usually has many of them, so it is asked where the old epoch ends in its log.
+ * A batch before that end succeeds once the high watermark has passed it; any other fails. Owned by the shard.
  */
 final class InDoubtWrites {
     /** How long a write waits for the new leader to confirm it. It delays the later responses of its connection meanwhile. */
@@ -46,8 +45,6 @@ final class InDoubtWrites {
     static final int MAX_STOP_DELAY_MS = 30_000;
     /** The most writes that wait; a further one fails at once. */
     static final int MAX_WRITES = 10_000;
-    /** An old producer's write that has waited for replication this long is not resolved. */
-    static final int MAX_OLD_PRODUCER_DELAY_MS = 1_000;
     static final int POLL_MS = 20;
     /** The time for clients to read their responses before a stopping broker closes their connections. */
     static final int LINGER_MS = 100;
@@ -90,19 +87,10 @@ final class InDoubtWrites {
         shard.requireOwner(this);
         InDoubtWrite write = new InDoubtWrite(partition, batch, failure, listener, batch.deadlineMs())
                 .waitingFrom(clock.monotonicMs());
-        if (writes.size() < MAX_WRITES && !wouldMislead(write) && mayWait(write) && schedulePoll(0))
+        if (writes.size() < MAX_WRITES  && mayWait(write) && schedulePoll(0))
             writes.add(write);
         else
             listener.answered(failure);
-    }
-
-    /**
-     * After a success, kafkajs would learn of the new leader only from the error of its next send, and omit that one's records
-     * from its retry. After a long wait, that send holds the application's whole backlog.
-     */
-    private boolean wouldMislead(InDoubtWrite write) {
-        return write.listener().isLostOnFailover()
-                && clock.monotonicMs() - write.batch().sinceMs() >= MAX_OLD_PRODUCER_DELAY_MS;
     }
 
     private boolean mayWait(InDoubtWrite write) {
@@ -180,7 +168,7 @@ final class InDoubtWrites {
         };
         answer(write -> resultOf(write, logOf.apply(write)));
         // The new leader has these batches, and is waiting for slow followers. An error now would certainly duplicate them.
-        writes.replaceAll(write -> logOf.apply(write) != null && !write.listener().isLostOnFailover()
+        writes.replaceAll(write -> logOf.apply(write) != null 
                 ? write.waitingFrom(clock.monotonicMs()) : write);
     }
 

@@ -2,11 +2,13 @@ package io.tidemark.broker.api.records;
 
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.produce.AppendCondition;
+import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaDeparture;
 import io.tidemark.replication.request.ProduceListener;
+import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.request.UncommittedBatch;
 import io.tidemark.replication.traffic.TopicTraffic;
@@ -38,7 +40,7 @@ final class PartitionAppend implements ProduceListener {
     private ValidatedAppends.@Nullable BatchFindings findings;
     private @Nullable RecordChecks earlyChecks;
     private @Nullable InDoubtWrites inDoubt;
-    private boolean isDuplicatedByRetry;
+    private boolean requiresAllAcks;
 
     /**
      * Creates an append that is open if the batch is valid, and refused otherwise.
@@ -77,8 +79,20 @@ final class PartitionAppend implements ProduceListener {
         traffic = counts;
     }
 
-    void markAsDuplicatedByRetry() {
-        isDuplicatedByRetry = true;
+    /** Has the write treated as one with acks=all, whatever its request says. Called on the partition's shard. */
+    void requireAllAcks() {
+        requiresAllAcks = true;
+        request.markAsAwaitingCommit();
+    }
+
+    /** Returns the acks of the request, or those that {@code min.acks} has put in their place. */
+    int acks() {
+        return requiresAllAcks ? ProduceRequest.ALL : request.acks();
+    }
+
+    /** Returns whether the batch waits for replication after its append, and a retry of it would not be recognized. */
+    boolean risksDuplicate() {
+        return acks() == ProduceRequest.ALL && request.acks() != 0 && BatchFrame.producerId(openBatch()) < 0;
     }
 
     /** Has the next leader asked for the batch if this one is replaced before the commit. Called on the partition's shard. */
@@ -127,6 +141,11 @@ final class PartitionAppend implements ProduceListener {
         return request.deadlineMs();
     }
 
+    /** As {@link ProduceRequestState#appendDeadlineMs}. */
+    long appendDeadlineMs() {
+        return request.appendDeadlineMs();
+    }
+
     ClientConnection connection() {
         return request.connection();
     }
@@ -171,12 +190,7 @@ final class PartitionAppend implements ProduceListener {
 
     @Override
     public boolean isDuplicatedByRetry() {
-        return isDuplicatedByRetry;
-    }
-
-    @Override
-    public boolean isLostOnFailover() {
-        return request.isOfOldProducer();
+        return inDoubt != null;
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.BrokerRetention;
-import io.tidemark.broker.net.AsyncWriter;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.AppendCondition;
@@ -20,7 +19,6 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.port.Clock;
-import io.tidemark.replication.flow.ConnectionPace;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
@@ -56,7 +54,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     private final ValidatedAppends validated;
     private final TransactionalAppends transactional;
 
-    /** @param clock for the validation of timestamps */
+    /** @param clock for timeouts, and the validation of timestamps */
     public ProduceApi(MetadataCache images, ReplicaHost replicas, Clock clock,
             TransactionVerification verification, SchemaValidation schemas, SpareThreads threads,
             Peers peers) {
@@ -87,38 +85,24 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
 
     @Override
     public void handle(ApiRequest<ProduceRequestData> request, Responder<ProduceResponseData> responder) {
-        ConnectionPace pace = WriterPaces.find(request.connection());
-        if (pace != null && pace.isAhead())
-            pace.await(request.connection().hold(responder,
-                    (Long pacedMs) -> handle(request, responder, pacedMs))::accept);
-        else
-            handle(request, responder, 0);
-    }
-
-    private void handle(ApiRequest<ProduceRequestData> request, Responder<ProduceResponseData> responder,
-            long pacedMs) {
         if (ClientWrite.isAbandoned(request)) {
             responder.respondNothing();
             return;
         }
         if (request.body().transactionalId() != null)
             BrokerRetention.markTransactional(request.connection());
-        ProduceRequestState state = new ProduceRequestState(request, images, responder, pacedMs);
+        ProduceRequestState state = new ProduceRequestState(request, images, responder, clock.monotonicMs());
         if (state.openAppends().isEmpty()) {
             state.respond();
             return;
         }
-        if (request.body().acks() != ProduceRequest.ALL || state.isOfOldProducer())
-            announceAsyncWrites(request, state);
-        if (request.body().acks() != ProduceRequest.ALL)
-            state.setDeadline(clock.monotonicMs());
         Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
         for (PartitionAppend append : state.openAppends()) {
             if (images.isHandedOver(append.openTarget())) {
                 append.refuse(Errors.NOT_LEADER_OR_FOLLOWER, null);
                 continue;
             }
-            if (risksDuplicate(append, request.body()))
+            if (append.risksDuplicate())
                 request.connection().markAsNonIdempotent();
             ReplicaMigration migration = replicas.migrations().of(append.openTarget());
             if (migration == null || !migration.defer(on -> append(on, List.of(append), request)))
@@ -126,24 +110,6 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
                         _ -> new ArrayList<>()).add(append);
         }
         byShard.forEach((on, writes) -> dispatch(on, writes, request));
-    }
-
-    private void announceAsyncWrites(ApiRequest<ProduceRequestData> request, ProduceRequestState state) {
-        AsyncWriter writer = AsyncWriter.mark(state.connection());
-        long nowMs = clock.monotonicMs();
-        for (PartitionAppend each : state.openAppends()) {
-            if (images.mayLoseLeadershipOf(each.openTarget().topicId()))
-                writer.addNewTopic(each.openTarget().topicId());
-            // Another leader can take the writes sooner than one without a log, but a change fails those that wait for it.
-            if (suffersFromRefusal(request)
-                    || !replicas.pendingOpenings().contains(each.openTarget().topicPartition()))
-                images.announceAsyncWrite(each.openTarget(), nowMs);
-        }
-    }
-
-    /** Returns whether the batch waits for replication after its append, and a retry of it would not be recognized. */
-    static boolean risksDuplicate(PartitionAppend append, ProduceRequestData body) {
-        return body.acks() == ProduceRequest.ALL && BatchFrame.producerId(append.openBatch()) < 0;
     }
 
     /** Returns a future that completes when no write waits for the answer of a new leader. Safe on any thread. */
@@ -163,17 +129,14 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             ApiRequest<ProduceRequestData> request) {
         for (PartitionAppend append : writes) {
             PartitionLookup lookup = on.find(append.openTarget());
-            boolean isWaiting = lookup instanceof PartitionLookup.Unavailable && suffersFromRefusal(request)
-                    && on.awaitLog(append.openTarget(), request.body().acks() != 0,
+            // Only an idempotent producer is certain to repeat a refused batch, and to keep its order.
+            boolean isWaiting = lookup instanceof PartitionLookup.Unavailable
+                    && BatchFrame.producerId(append.openBatch()) < 0
+                    && on.awaitLog(append.openTarget(), append.appendDeadlineMs(),
                             () -> afterOpening(on, append, request));
             if (!isWaiting)
                 readAhead(on, lookup, append, request);
         }
-    }
-
-    /** Such a client does not send the batch again, gives up within seconds, or repeats the request's other batches. */
-    private static boolean suffersFromRefusal(ApiRequest<ProduceRequestData> request) {
-        return request.body().acks() == 0 || OldProducers.haveSent(request);
     }
 
     private void afterOpening(ShardReplicas on, PartitionAppend append,
@@ -210,50 +173,47 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     private void admit(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
             ApiRequest<ProduceRequestData> request) {
         Runnable next = () -> verifyAndAppend(on, lookup, append, request);
-        if (lookup instanceof PartitionLookup.Hosted(Partition partition))
-            partition.admit(new ClientWrite(partition, append, request, next));
-        else
+        if (!(lookup instanceof PartitionLookup.Hosted(Partition partition))) {
             next.run();
+            return;
+        }
+        if (partition.log().config().acceptance().requiresAllAcks())
+            append.requireAllAcks();
+        partition.admit(new ClientWrite(partition, append, request, next));
     }
 
     private void verifyAndAppend(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
             ApiRequest<ProduceRequestData> request) {
         if (TransactionalAppends.isTransactional(append, request.body()))
             transactional.appendVerified(on, append, request,
-                    () -> append(on, on.find(append.openTarget()), append, request.body()));
+                    () -> append(on, on.find(append.openTarget()), append));
         else
-            append(on, lookup, append, request.body());
+            append(on, lookup, append);
     }
 
-    private void append(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
-            ProduceRequestData body) {
+    private void append(ShardReplicas on, PartitionLookup lookup, PartitionAppend append) {
         switch (lookup) {
             case PartitionLookup.Hosted hosted ->
-                append(on, hosted.partition(), append, body);
+                append(on, hosted.partition(), append);
             case PartitionLookup.Unavailable unavailable ->
                 append.refuse(unavailable.error(), null);
         }
     }
 
-    private void append(ShardReplicas on, Partition partition, PartitionAppend append,
-            ProduceRequestData body) {
+    private void append(ShardReplicas on, Partition partition, PartitionAppend append) {
         if (!append.isConditionMetBy(partition)) {
             append.refuse(AppendCondition.NOT_MET, null);
             return;
         }
         append.countIn(partition.traffic());
-        if (partition.isLeader())
-            WriterPaces.count(append.connection(), clock, partition.disk(),
-                    append.openBatch().remaining());
-        if (risksDuplicate(append, body)) {
-            append.markAsDuplicatedByRetry();
-            append.connection().setFollowerRoundTripMs(partition.followerRoundTripMs());
-        }
-        if (!append.isSafeToRetry())
+        if (append.risksDuplicate()) {
+            append.connection().markAsNonIdempotent();
             append.resolveDoubtsIn(Objects.requireNonNull(inDoubt.get(on)));
+        }
+        int remainingMs = Math.clamp(append.deadlineMs() - clock.monotonicMs(), 0, Integer.MAX_VALUE);
         switch (check(on, partition, append)) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,
-                    AppendOrigin.CLIENT, body.acks(), body.timeoutMs(), ProduceRequest.ANY_EPOCH, append));
+                    AppendOrigin.CLIENT, append.acks(), remainingMs, ProduceRequest.ANY_EPOCH, append));
             case BatchValidation.Invalid invalid -> append.refuse(invalid, logStartOffset(partition));
         }
     }

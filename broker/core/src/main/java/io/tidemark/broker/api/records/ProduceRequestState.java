@@ -14,7 +14,6 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Countdown;
-import io.tidemark.replication.flow.IncomingWrite;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.ArrayList;
@@ -52,6 +51,10 @@ final class ProduceRequestState {
             Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE);
 
     private static final long NO_LOG_START = -1;
+    /** The timeout of a request with acks=0. Its client does not wait for a response, and would not send it again. */
+    static final int TIMEOUT_WITHOUT_ACKS_MS = 300_000;
+    /** This part of a timeout is kept for the time after the append, where an error can cause a duplicate. */
+    private static final int AFTER_APPEND_ONE_IN = 4;
 
     /** One topic of the request, with its appends in the request's order. */
     private record TopicAppends(TopicProduceData topic, List<PartitionAppend> writes) {}
@@ -60,26 +63,27 @@ final class ProduceRequestState {
     private final MetadataCache images;
     private final Responder<ProduceResponseData> responder;
     private final boolean lacksTransactionalId;
-    private final boolean isOfOldProducer;
     private final long heldMs;
     private final List<TopicAppends> topics = new ArrayList<>();
     private final List<PartitionAppend> open = new ArrayList<>();
     private final Countdown left;
     private final Countdown unwritten;
-    private long deadlineMs = IncomingWrite.NO_DEADLINE;
+    private final long arrivedMs;
+    private volatile boolean awaitsCommit;
 
     /**
      * @param images read again for the current leader, when a partition reports that this broker is not the leader
-     * @param pacedMs how long the request has waited for its connection's part of a slow disk
+     * @param nowMs in milliseconds of the monotonic clock
      */
     ProduceRequestState(ApiRequest<ProduceRequestData> request, MetadataCache images,
-            Responder<ProduceResponseData> responder, long pacedMs) {
+            Responder<ProduceResponseData> responder, long nowMs) {
         this.request = request;
         this.images = images;
         this.responder = responder;
         lacksTransactionalId = lacksTransactionalId(request.body());
-        isOfOldProducer = OldProducers.haveSent(request);
-        heldMs = request.connection().heldMs() + pacedMs;
+        heldMs = request.connection().heldMs();
+        arrivedMs = nowMs;
+        awaitsCommit = acks() == ProduceRequest.ALL;
         ClusterImage image = images.get();
         for (TopicProduceData topic : request.body().topicData()) {
             List<PartitionAppend> writes = new ArrayList<>(topic.partitionData().size());
@@ -89,7 +93,7 @@ final class ProduceRequestState {
             topics.add(new TopicAppends(topic, writes));
         }
         left = new Countdown(open.size(), this::respond);
-        unwritten = new Countdown(open.size(), responder::releaseFrame);
+        unwritten = new Countdown(open.size(), this::releaseFrame);
     }
 
     /** Returns the appends that were not refused yet; if there are none, the caller must call {@link #respond}. */
@@ -101,27 +105,32 @@ final class ProduceRequestState {
         return request.connection();
     }
 
-    boolean isOfOldProducer() {
-        return isOfOldProducer;
-    }
-
     /** Returns how long its connection has held the request back. */
     long heldMs() {
         return heldMs;
     }
 
-    /**
-     * Limits the back-pressure on a request with acks 0 or 1. One with acks=0 is due at once: its client reports records
-     * as sent while they are still in its buffers, and loses them if it exits. Called before the appends go to their shards.
-     */
-    void setDeadline(long nowMs) {
-        deadlineMs = request.body().acks() == 0 ? nowMs : WriteDeadlines.of(connection(), isOfOldProducer)
-                .next(open.stream().map(PartitionAppend::openBatch).toList(), nowMs);
+    int acks() {
+        return request.body().acks();
     }
 
-    /** As {@link IncomingWrite#deadlineMs}. */
+    /** Returns when the request times out, by the monotonic clock. */
     long deadlineMs() {
-        return deadlineMs;
+        return arrivedMs + timeoutMs();
+    }
+
+    /** Returns until when its batches may wait for their append. */
+    long appendDeadlineMs() {
+        return deadlineMs() - timeoutMs() / AFTER_APPEND_ONE_IN;
+    }
+
+    private int timeoutMs() {
+        return acks() == 0 ? TIMEOUT_WITHOUT_ACKS_MS : Math.max(0, request.body().timeoutMs());
+    }
+
+    /** Called before a partition's batch is appended. */
+    void markAsAwaitingCommit() {
+        awaitsCommit = true;
     }
 
     private @Nullable TopicImage findTopic(ClusterImage image, TopicProduceData topic) {
@@ -179,10 +188,15 @@ final class ProduceRequestState {
 
     // ---- the response
 
-    /** Called when a partition no longer uses its batch. With other acks than all, the response follows at once. */
+    /** Called when a partition no longer uses its batch. */
     void recordsDone() {
-        if (request.body().acks() == ProduceRequest.ALL)
-            unwritten.countDown();
+        unwritten.countDown();
+    }
+
+    /** Unless a batch waits for its commit, the response follows at once and releases the frame. */
+    private void releaseFrame() {
+        if (awaitsCommit)
+            responder.releaseFrame();
     }
 
     void countDown() {

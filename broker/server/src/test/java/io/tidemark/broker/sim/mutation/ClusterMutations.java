@@ -42,8 +42,8 @@ public final class ClusterMutations {
                     "if (log.highWatermark() < log.logEndOffset()) return log.highWatermark();"
                             + "EpochEndOffset own = log.endOffsetForEpoch(leader.leaderEpoch());"),
             new Mutation("acks=all is answered at the leader's append", SeedRunner.class, 1,
-                    PARTITION + "LeaderAppends", "if (isUnreplicated)",
-                    "if (true)"),
+                    PARTITION + "LeaderAppends", "else if (produce.requiredOffset() <= local.log().highWatermark())",
+ "else if (true)"),
             new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class,
                     891, "io.tidemark.controller.decision.partition.IsrProposals",
                     "return proposal.partitionEpoch() < was.partitionEpoch()", "return false"),
@@ -83,7 +83,7 @@ public final class ClusterMutations {
     private static final List<Mutation> OF_OVERLOAD = List.of(
             new Mutation("under load, a leader holds no write back", OverloadScenario.Saturation.class, 0,
                     "io.tidemark.replication.flow.WriteGate",
-                    "if (held.isEmpty() && isWithinRates() && mayPass(write))",
+                    "if (cause == null && isNext)",
                     "if (true)"),
             new Mutation("under load, a follower is caught up only if one fetch copies all that it lacks",
                     OverloadScenario.Saturation.class, 0, ISR + "ReplicaProgress",

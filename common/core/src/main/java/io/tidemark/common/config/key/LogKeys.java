@@ -161,6 +161,13 @@ public final class LogKeys {
                     + "it, the fastest writers are slowed down. -1 means almost as much as Linux allows without "
                     + "blocking, and at least 5 % of the memory outside the heap, divided among the directories. "
                     + "Less than 16 MiB counts as 16 MiB.");
+    public static final ConfigKey<Boolean> LOG_DIR_QUEUED_WRITES_ENABLE = TABLE
+            .key("log.dir.queued.writes.enable", ValueType.FLAG)
+            .derived("true with several log directories, otherwise false",
+                    values -> values.get(LOG_DIRS).size() > 1)
+            .served().own()
+            .doc("Whether appends are written by threads of their log directory, so that a disk that hangs does not"
+                    + " stop the shards. This costs CPU time.");
     public static final ConfigKey<Long> LOG_SCRUB_BYTES_PER_SECOND = TABLE
             .bytes("log.scrub.bytes.per.second", 4L << 20).atLeast(0).dynamic().served().own()
             .doc("How many bytes a second a node reads at most to find bit rot in closed segments: each is read "

@@ -87,10 +87,9 @@ public final class QuorumKeys {
                     "The partitions of an unresponsive broker are unavailable until it is fenced.")
             .served()
             .doc("A broker that has sent no heartbeat for this long is fenced, and others take over its"
-                    + " partitions. One whose process has ended is fenced at once. One whose heartbeats have"
-                    + " been late, or that has returned repeatedly, gets up to 9 seconds. Unless this key is set, a silent"
-                    + " broker also keeps the topics that have writers with acks 0 or 1, or with an old client"
-                    + " such as kafkajs, for 9 seconds.");
+                    + " partitions. One whose process has ended is fenced at once. Late timers, late heartbeats"
+                    + " and congested links add up to 7.5 seconds. The active controller tells its value to the"
+                    + " brokers.");
     public static final ConfigKey<Integer> INITIAL_BROKER_REGISTRATION_TIMEOUT_MS = TABLE
             .ms("initial.broker.registration.timeout.ms", 60_000)
             .atLeast(1).served()

@@ -43,6 +43,14 @@ public final class ReplicationKeys {
             .dynamic()
             .served()
             .doc("Whether a replica that may lack acknowledged records is elected leader when no other is left.");
+    public static final ConfigKey<String> MIN_ACKS = TABLE.text("min.acks", "0")
+            .oneOf("0", "1", "all", "-1").dynamic().served().own()
+            .doc("With `all` or `-1`, writes with acks 0 or 1 are treated as writes with acks=all. The other values"
+                    + " change nothing.");
+    public static final ConfigKey<Integer> LEADER_FAILOVER_DELAY_MS = TABLE.ms("leader.failover.delay.ms", 0)
+            .between(0, 86_400_000).dynamic().served().own()
+            .doc("How much longer a silent or stalled leader keeps its partitions. One whose process has ended is"
+                    + " replaced at once. Among the nodes' files, only that of the active controller counts.");
     public static final ConfigKey<Boolean> AUTO_LEADER_REBALANCE_ENABLE = TABLE
             .flag("auto.leader.rebalance.enable", true)
             .served()
@@ -188,6 +196,7 @@ public final class ReplicationKeys {
 
     /** Whether the controllers use a broker's key when they elect leaders. */
     public static boolean isForElections(String name) {
-        return name.equals(MIN_INSYNC_REPLICAS.name()) || name.equals(UNCLEAN_LEADER_ELECTION_ENABLE.name());
+        return name.equals(MIN_INSYNC_REPLICAS.name()) || name.equals(UNCLEAN_LEADER_ELECTION_ENABLE.name())
+                || name.equals(LEADER_FAILOVER_DELAY_MS.name());
     }
 }

@@ -1,13 +1,10 @@
 package io.tidemark.common.metadata.image;
 
-import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.SupportedFeature;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -101,20 +98,6 @@ public record BrokerImage(BrokerRegistered registration) {
                 return true;
         }
         return false;
-    }
-
-    /** The topics that the broker has recently led for writers with acks 0 or 1, or with an old client. */
-    public AsyncTopics asyncTopics() {
-        return registration.getAsyncTopics();
-    }
-
-    boolean hasAsyncTopics() {
-        return asyncTopics().getAll() || asyncTopics().getIdsCount() > 0;
-    }
-
-    boolean isAsyncTopic(Uuid topicId) {
-        return asyncTopics().getAll() || Collections.binarySearch(asyncTopics().getIdsList(),
-                UuidValues.of(topicId), Comparator.comparing(UuidValues::toUuid)) >= 0;
     }
 
     public List<SupportedFeature> features() {

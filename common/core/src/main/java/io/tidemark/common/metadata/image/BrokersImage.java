@@ -10,7 +10,6 @@ import io.tidemark.common.metadata.record.BrokerUnfenced;
 import io.tidemark.common.metadata.record.BrokerUnregistered;
 import io.tidemark.common.metadata.record.UnknownFields;
 import java.util.Collection;
-import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -30,18 +29,6 @@ public record BrokersImage(TreePMap<Integer, BrokerImage> byId, long lastEpoch) 
     /** In the order of their ids. */
     public Collection<BrokerImage> all() {
         return byId.values();
-    }
-
-    /**
-     * Returns whether any broker has {@linkplain BrokerImage#asyncTopics reported} the topic. Its writers may turn to the
-     * partitions of the others at any time.
-     */
-    public boolean isAsyncTopic(Uuid topicId) {
-        return all().stream().anyMatch(each -> each.isAsyncTopic(topicId));
-    }
-
-    public boolean hasAsyncTopics() {
-        return all().stream().anyMatch(BrokerImage::hasAsyncTopics);
     }
 
     BrokersImage registered(BrokerRegistered event) {

@@ -26,9 +26,6 @@ public final class KnownFeatures {
     /** The level of {@link #METADATA_VERSION} from which deleted topics are kept until they are purged. */
     public static final int WITH_DELETED_TOPICS = 4;
 
-    /** The level of {@link #METADATA_VERSION} from which brokers report their async topics. */
-    public static final int WITH_ASYNC_TOPICS = 4;
-
     /**
      * The feature that determines how clients end transactions (KIP-890); from level 2 on each ends with a new producer
      * epoch.
@@ -72,9 +69,15 @@ public final class KnownFeatures {
      */
     public static final String MIRROR_REVISION = "mirror.revision";
 
+    /**
+     * Says that a node supports {@code min.acks} and {@code leader.failover.delay.ms}; otherwise as
+     * {@link #DAMAGED_REPLICAS}.
+     */
+    public static final String WRITE_SETTINGS = "write.settings";
+
     /** The features with which a broker registers. */
     public static final List<SupportedFeature> OF_BROKERS = Stream
-            .concat(ALL.stream(), Stream.of(feature(MIRROR_REVISION, 1, 1))).toList();
+            .concat(ALL.stream(), Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1))).toList();
 
     /** The features that a controller announces to the other voters. */
     public static final List<SupportedFeature> OF_CONTROLLERS = Stream

@@ -11,7 +11,7 @@ public interface DirectoryWrites {
     /** Less than the stall after which leaders move by default. */
     long STALLED_AFTER_MS = 1_000;
 
-    /** Returns how fast each partition may write now: infinitely while the disk keeps up, and not at all at its limit. */
+    /** Returns how fast each writer may write now: infinitely while the disk keeps up, and not at all at its limit. */
     default double bytesPerMs() {
         return Double.POSITIVE_INFINITY;
     }
@@ -19,6 +19,16 @@ public interface DirectoryWrites {
     /** Returns whether the disk does not keep up, even if the page cache still hides that from its writers. */
     default boolean isBehind() {
         return Double.isFinite(bytesPerMs());
+    }
+
+    /** Returns the bytes that may be only in the page cache. Safe on any thread. */
+    default long dirtyBytes() {
+        return 0;
+    }
+
+    /** Returns the {@link #dirtyBytes} at which all writers wait. Safe on any thread. */
+    default long dirtyLimitBytes() {
+        return Long.MAX_VALUE;
     }
 
     /** Returns whether so much has been written recently that single writes may block for a moment. Safe on any thread. */
@@ -38,14 +48,6 @@ public interface DirectoryWrites {
     default void whenUnblocked(Runnable task) {
         task.run();
     }
-
-    /**
-     * Has other threads carry out the writes for a while, so that the shards still respond if the disk hangs. Called for a
-     * batch that its client would store again if it got no response.
-     *
-     * @param nowMs in milliseconds of the monotonic clock
-     */
-    default void keepShardsResponsive(long nowMs) {}
 
     /** Returns whether other threads carry out the shards' writes, so that it pays to {@link #submit} several at once. */
     default boolean isQueued() {

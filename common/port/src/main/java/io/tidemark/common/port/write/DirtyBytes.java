@@ -92,13 +92,15 @@ final class DirtyBytes {
     /** Returns how many more bytes fit. It counts only the share while at least half of that is free. */
     long roomBytes() {
         long bytes = own.get();
-        if (bytes <= shareBytes / 2)
-            return shareBytes - bytes;
+        return (bytes <= shareBytes / 2 ? shareBytes : limitBytes()) - bytes;
+    }
+
+    /** Returns how many bytes fit in all, with what the system had left when it was last asked. */
+    long limitBytes() {
         Loan known = loan;
         if (clock.monotonicMs() >= known.expiresMs && isRefreshing.compareAndSet(false, true))
             reader.execute(this::refresh);
-        long ofOthers = all.get() - bytes;
-        return Math.max(shareBytes, known.limitBytes(ofOthers)) - bytes;
+        return Math.max(shareBytes, known.limitBytes(all.get() - own.get()));
     }
 
     /**

@@ -22,17 +22,7 @@ final class PacedDirectory implements DirectoryWrites {
     /** A log whose flush is refused tries again a moment later. */
     private static final int MAX_WAITING_FLUSHES = 16_384;
 
-    /** The default request timeout of clients, after which they no longer wait for a response. */
-    static final int RESPONSIVE_MS = 30_000;
-
-    /** All shards read the end of that time for each write, so it changes no more often than this. */
-    private static final int RESPONSIVE_STEP_MS = 1_000;
-
-    private static final long NEVER = Long.MIN_VALUE;
-    private static final long ALWAYS = Long.MAX_VALUE;
-
     private final Disk disk;
-    private final Clock clock;
     private final WriteBack writeBack;
     private final List<WriteQueue> queues;
     @SuppressWarnings("ThreadLocalUsage") // A directory lasts as long as its process.
@@ -40,24 +30,21 @@ final class PacedDirectory implements DirectoryWrites {
     private final @Nullable Executor ownFlushThreads;
     private final PendingWork awaitedFlushes;
     private volatile Consumer<IOException> failureListener = _ -> {};
-    private volatile long queuedUntilMs;
 
     /**
      * @param name begins the names of its threads
-     * @param hasSiblings whether the shards serve other directories too, and so must never block on this one
+     * @param hasSiblings whether there are other directories, whose flushes must not wait for this one
      */
     PacedDirectory(String name, Disk disk, DirtyBytes dirtyBytes, List<? extends Shard> shards,
             boolean hasSiblings, WriteLimits limits, Clock clock, FaultHandler faults) {
         this.disk = disk;
-        this.clock = clock;
-        queuedUntilMs = hasSiblings ? ALWAYS : NEVER;
         writeBack = new WriteBack(disk, clock,
                 new BoundedPool(name + "-write-back", WriteBack.THREADS, WriteBack.THREADS, faults),
                 dirtyBytes, this::failed);
-        queues = shards.stream()
+        queues = shards.stream().filter(_ -> limits.isQueued())
                 .map(shard -> new WriteQueue(shard, clock,
                         new BoundedPool(name + "-write-" + shard, 1, WriteQueue.MAX_WRITES, faults), limits,
-                        this::needsQueues, this::failed))
+                         this::failed))
                 .toList();
         ownFlushThreads = hasSiblings
                 ? new BoundedPool(name + "-flush", limits.flushThreads(), MAX_WAITING_FLUSHES, faults) : null;
@@ -70,23 +57,7 @@ final class PacedDirectory implements DirectoryWrites {
 
     /** Returns the queue of the calling thread, if it has one. */
     private @Nullable WriteQueue queue() {
-        return ownQueue.get().orElse(null);
-    }
-
-    /** As {@link #queue}, but null as long as no write has ever been queued, which costs less to find out. */
-    private @Nullable WriteQueue usedQueue() {
-        return queuedUntilMs == NEVER ? null : queue();
-    }
-
-    private boolean needsQueues() {
-        long untilMs = queuedUntilMs;
-        return untilMs != NEVER && (untilMs == ALWAYS || clock.monotonicMs() < untilMs);
-    }
-
-    @Override
-    public void keepShardsResponsive(long nowMs) {
-        if (nowMs + RESPONSIVE_MS > queuedUntilMs)
-            queuedUntilMs = nowMs + RESPONSIVE_MS + RESPONSIVE_STEP_MS;
+        return queues.isEmpty() ? null : ownQueue.get().orElse(null);
     }
 
     DiskFile openForAppend(Path file) throws IOException {
@@ -131,8 +102,18 @@ final class PacedDirectory implements DirectoryWrites {
     }
 
     @Override
+    public long dirtyBytes() {
+        return writeBack.dirtyBytes().get();
+    }
+
+    @Override
+    public long dirtyLimitBytes() {
+        return writeBack.dirtyBytes().limitBytes();
+    }
+
+    @Override
     public boolean isBlocked() {
-        WriteQueue own = usedQueue();
+        WriteQueue own = queue();
         return own != null && own.isBlocked();
     }
 
@@ -143,8 +124,7 @@ final class PacedDirectory implements DirectoryWrites {
 
     @Override
     public boolean isQueued() {
-        WriteQueue own = usedQueue();
-        return own != null && !own.isBypassed();
+        return queue() != null;
     }
 
     @Override

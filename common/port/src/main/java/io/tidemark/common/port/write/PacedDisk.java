@@ -27,7 +27,6 @@ public final class PacedDisk extends ForwardingDisk {
     /** In reverse order, so that a directory within another one comes first. */
     private final Map<Path, PacedDirectory> directories = new TreeMap<>(Comparator.reverseOrder());
 
-    /** The writes to a single directory are queued only {@linkplain DirectoryWrites#keepShardsResponsive on request}. */
     public PacedDisk(Disk disk, List<Path> paths, List<? extends Shard> shards, WriteLimits limits,
             Clock clock, FaultHandler faults) {
         super(disk);

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 
 /**
  * Limits the {@link DirtyBytes} of a log directory. Above a quarter of its share it writes the oldest ones to the disk. Once
- * there is room for less than half a share, the rate that it allows each partition falls, until they write together as fast as
+ * there is room for less than half a share, the rate that it allows each writer falls, until they write together as fast as
  * the disk does. So the heaviest writers are slowed down first. Safe on any thread, without a lock.
  */
 final class WriteBack {
     /** How many pieces are written at once, at most. More would only delay the disk's reads and fsyncs. */
     static final int THREADS = 4;
 
-    /** The rates of a partition with room for half a share and with almost none: 256 MB/s and 4 kB/s. */
+    /** The rates of a writer with room for half a share and with almost none: 256 MB/s and 4 kB/s. */
     static final double MAX_BYTES_PER_MS = 256_000;
     static final double MIN_BYTES_PER_MS = 4;
 
@@ -84,6 +84,10 @@ final class WriteBack {
     /** As {@link DirectoryWrites#isBehind}. */
     boolean isBehind() {
         return dirtyBytes.get() > shareBytes / 2;
+    }
+
+    DirtyBytes dirtyBytes() {
+        return dirtyBytes;
     }
 
     /** As {@link DirectoryWrites#isUnderHeavyLoad}. */

@@ -10,9 +10,10 @@ import io.tidemark.common.port.ProcessFiles;
  * @param maxWaitMs how long a shard waits for a queued write before it continues without it
  * @param maxDeferredBytes the heap for such writes of one shard; beyond it the shard waits, however long it takes
  * @param flushThreads how many flushes run at once
+ * @param isQueued whether threads of the directory carry out the shards' writes
  */
 public record WriteLimits(long maxDirtyBytes, boolean mayBorrow, long maxWaitMs, long maxDeferredBytes,
-        int flushThreads) {
+        int flushThreads, boolean isQueued) {
     /** The least for {@code maxDirtyBytes}: a few fetch responses. */
     public static final long MIN_DIRTY_BYTES = 16L << 20;
 
@@ -29,11 +30,12 @@ public record WriteLimits(long maxDirtyBytes, boolean mayBorrow, long maxWaitMs,
      *
      * @param maxDirtyBytes negative to derive it from the memory, and to allow borrowing
      */
-    public static WriteLimits of(long maxDirtyBytes, int directories, int shards, int flushThreads) {
+    public static WriteLimits of(long maxDirtyBytes, int directories, int shards, int flushThreads,
+ boolean isQueued) {
         long heapBytes = Runtime.getRuntime().maxMemory();
         long dirtyBytes = maxDirtyBytes >= 0 ? maxDirtyBytes
                 : (ProcessFiles.memoryBytes() - heapBytes) / DIRTY_ONE_IN / directories;
         return new WriteLimits(Math.max(MIN_DIRTY_BYTES, dirtyBytes), maxDirtyBytes < 0, MAX_WAIT_MS,
-                heapBytes / DEFERRED_ONE_IN / directories / shards, flushThreads);
+                heapBytes / DEFERRED_ONE_IN / directories / shards, flushThreads, isQueued);
     }
 }

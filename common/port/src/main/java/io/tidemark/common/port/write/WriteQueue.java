@@ -14,7 +14,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,6 @@ final class WriteQueue {
     private final Shard shard;
     private final Executor thread;
     private final WriteLimits limits;
-    private final BooleanSupplier isNeeded;
     private final Consumer<IOException> onFailure;
     private final PendingWork work;
     private final Set<Path> files = new HashSet<>();
@@ -55,11 +53,9 @@ final class WriteQueue {
      * Creates an empty queue.
      *
      * @param thread a single one, which accepts {@link #MAX_WRITES} tasks
-     * @param isNeeded false while it does no harm if the shard blocks
      */
     WriteQueue(Shard shard, Clock clock, Executor thread, WriteLimits limits,
-            BooleanSupplier isNeeded, Consumer<IOException> onFailure) {
-        this.isNeeded = isNeeded;
+             Consumer<IOException> onFailure) {
         this.shard = shard;
         this.thread = thread;
         this.limits = limits;
@@ -80,11 +76,6 @@ final class WriteQueue {
     /** Safe on any thread. */
     long stalledMs() {
         return work.stalledMs();
-    }
-
-    /** Returns whether the shard is to write for itself, which costs less. It never overtakes a queued write. */
-    boolean isBypassed() {
-        return writes == 0 && !isBlocked && failure == null && !isNeeded.getAsBoolean();
     }
 
     void whenUnblocked(Runnable task) {

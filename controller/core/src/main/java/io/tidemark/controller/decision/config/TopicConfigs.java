@@ -53,7 +53,7 @@ public final class TopicConfigs {
                     defaults) instanceof AlteredKey.Refused(Refusal refusal))
                 return Optional.of(refusal);
         }
-        return refuseTogether(topic, own);
+        return refuseTogether(topic, own).or(() -> WriteSettings.refuse(image, own.keySet().stream()));
     }
 
     /** Returns why these values contradict each other; empty if they do not. */

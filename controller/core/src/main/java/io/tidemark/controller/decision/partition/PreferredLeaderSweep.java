@@ -31,25 +31,16 @@ public final class PreferredLeaderSweep implements Sweep {
     private final PartitionWalk counting = new PartitionWalk();
     private final PartitionWalk moving = new PartitionWalk();
     private final IntPredicate isSteady;
-    private final Set<Integer> onProbation;
-    private final Set<Integer> withBacklog;
     private Set<Integer> outOfBalance = Set.of();
     private int moved;
     private boolean done;
 
     public PreferredLeaderSweep() {
-        this(_ -> true, Set.of(), Set.of());
+        this(_ -> true);
     }
 
-    /**
-     * Creates a sweep that elects only the brokers that are steady.
-     *
-     * @param onProbation brokers that get no async topics, whose writers would lose records at another failure
-     * @param withBacklog brokers that keep their async topics, since the followers lack acknowledged records
-     */
-    public PreferredLeaderSweep(IntPredicate isSteady, Set<Integer> onProbation, Set<Integer> withBacklog) {
-        this.withBacklog = withBacklog;
-        this.onProbation = onProbation;
+    /** Creates a sweep that elects only the brokers that are steady. */
+    public PreferredLeaderSweep(IntPredicate isSteady) {
         this.isSteady = isSteady;
     }
 
@@ -59,8 +50,7 @@ public final class PreferredLeaderSweep implements Sweep {
             return count(image, context);
         PartitionDecisions partitions = new PartitionDecisions(image, context);
         List<MetadataRecord> records = moving.step(image.topics(), context,
-                (topic, partition, was) -> isWithheld(image, topic, was) ? null
-                        : visit(partitions, topic, partition, was));
+                (topic, partition, was) -> visit(partitions, topic, partition, was));
         moved += records.size();
         done = moving.isAtEnd();
         return records;
@@ -90,11 +80,6 @@ public final class PreferredLeaderSweep implements Sweep {
                 found.add(id);
         });
         return found;
-    }
-
-    private boolean isWithheld(ClusterImage image, TopicImage topic, PartitionImage partition) {
-        return (onProbation.contains(partition.preferredLeader()) || withBacklog.contains(partition.leader()))
-                && image.brokers().isAsyncTopic(topic.id());
     }
 
     private @Nullable MetadataRecord visit(PartitionDecisions partitions, TopicImage topic, int partition,

@@ -2,27 +2,32 @@ package io.tidemark.controller.decision.partition;
 
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.BrokerImage;
-import io.tidemark.common.metadata.image.BrokersImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.DecisionContext;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Moves the leadership of a silent broker's partitions to other replicas, except for those of {@linkplain
- * BrokersImage#isAsyncTopic async topics}: it may have acknowledged records of those that no other replica has. The broker
- * stays unfenced, so no partition is left without a leader.
+ * Moves the leadership of a silent broker's partitions to other replicas, except where {@code leader.failover.delay.ms}
+ * is not over. The broker stays unfenced, so no partition is left without a leader.
  */
 public final class SilentBrokerSweep extends BrokerSweep {
     private final Set<Integer> responsive;
+    private final Predicate<String> isDelayed;
     private int kept;
 
-    /** @param responsive the brokers whose heartbeats arrive */
-    public SilentBrokerSweep(int brokerId, long brokerEpoch, Set<Integer> responsive) {
+    /**
+     * @param responsive the brokers whose heartbeats arrive
+     * @param isDelayed whether the broker keeps a topic
+     */
+    public SilentBrokerSweep(int brokerId, long brokerEpoch, Set<Integer> responsive,
+ Predicate<String> isDelayed) {
         super(brokerId, brokerEpoch);
         this.responsive = responsive;
+        this.isDelayed = isDelayed;
     }
 
     @Override
@@ -31,7 +36,7 @@ public final class SilentBrokerSweep extends BrokerSweep {
         return walk.step(image.topics(), context, (topic, partition, was) -> {
             if (!was.isr().contains(brokerId))
                 return null;
-            if (was.leader() == brokerId && image.brokers().isAsyncTopic(topic.id())) {
+            if (was.leader() == brokerId && isDelayed.test(topic.name())) {
                 kept++;
                 return null;
             }
@@ -50,7 +55,7 @@ public final class SilentBrokerSweep extends BrokerSweep {
         return successors.isEmpty() ? was.isr() : BrokerIds.copyOf(successors);
     }
 
-    /** Returns how many partitions of async topics the broker still leads. */
+    /** Returns how many partitions the broker has kept for their delays. */
     public int kept() {
         return kept;
     }

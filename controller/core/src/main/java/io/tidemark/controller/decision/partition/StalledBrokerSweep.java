@@ -7,10 +7,11 @@ import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.controller.call.FailoverDelays;
 import io.tidemark.controller.decision.DecisionContext;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -26,45 +27,44 @@ public final class StalledBrokerSweep extends BrokerSweep {
      * @param working those whose shards and disks have worked during the stall
      * @param better those of them that have had no such delays themselves
      * @param isLasting whether the stall has lasted so long that readers get a leader even if writers then lack replicas
+     * @param expiredDelayMs the longest {@code leader.failover.delay.ms} that is over
      */
-    public record Successors(Set<Integer> working, Set<Integer> better, boolean isLasting) {}
+    public record Successors(Set<Integer> working, Set<Integer> better, boolean isLasting, int expiredDelayMs) {}
 
-    private final Predicate<TopicPartition> isStalled;
-    private final Successors successors;
+    private final Function<TopicPartition, @Nullable Successors> successorsOf;
+    private final FailoverDelays delays;
     private final boolean staysUnfenced;
-    private final boolean keepsAsyncTopics;
     private int moved;
     private boolean isStillNeeded;
 
-    /** @param keepsAsyncTopics whether the broker stays the leader of its {@link BrokerImage#asyncTopics} */
-    public StalledBrokerSweep(int brokerId, long brokerEpoch, Predicate<TopicPartition> isStalled,
-            Successors successors, boolean staysUnfenced, boolean keepsAsyncTopics) {
+    /** @param successorsOf returns null for a partition that is not stalled */
+    public StalledBrokerSweep(int brokerId, long brokerEpoch,
+            Function<TopicPartition, @Nullable Successors> successorsOf, FailoverDelays delays,
+            boolean staysUnfenced) {
         super(brokerId, brokerEpoch);
-        this.isStalled = isStalled;
-        this.successors = successors;
+        this.successorsOf = successorsOf;
+        this.delays = delays;
         this.staysUnfenced = staysUnfenced;
-        this.keepsAsyncTopics = keepsAsyncTopics;
     }
 
     @Override
     protected List<MetadataRecord> advance(ClusterImage image, BrokerImage broker, DecisionContext context) {
         PartitionDecisions partitions = new PartitionDecisions(image, context);
-        return walk.step(image.topics(), context,
-                (topic, partition,
-                        was) -> was.isr().contains(brokerId)
-                                && isStalled.test(new TopicPartition(topic.name(), partition))
-                                        ? visit(image, partitions, topic, partition, was) : null);
+        return walk.step(image.topics(), context, (topic, partition, was) -> {
+            Successors successors = was.isr().contains(brokerId)
+                    ? successorsOf.apply(new TopicPartition(topic.name(), partition)) : null;
+            return successors == null ? null : visit(successors, partitions, topic, partition, was);
+        });
     }
 
-    private @Nullable MetadataRecord visit(ClusterImage image, PartitionDecisions partitions,
+    private @Nullable MetadataRecord visit(Successors successors, PartitionDecisions partitions,
             TopicImage topic, int partition,
             PartitionImage was) {
         List<Integer> working = was.isr().toList().stream()
                 .filter(id -> successors.working().contains(id) && partitions.eligibility().mayLead(was, id))
                 .toList();
         boolean areEnough = working.size() >= partitions.minInsyncReplicas(topic, was);
-        boolean isKept = keepsAsyncTopics && was.leader() == brokerId
-                && image.brokers().isAsyncTopic(topic.id());
+        boolean isKept = was.leader() == brokerId && delays.ofTopic(topic.name()) > successors.expiredDelayMs();
         boolean isReplaceable = !isKept && working.stream().anyMatch(successors.better()::contains)
                 && (successors.isLasting() || areEnough);
         isStillNeeded |= !isReplaceable;

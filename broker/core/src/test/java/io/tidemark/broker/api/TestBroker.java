@@ -10,7 +10,6 @@ import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.net.BlockedThreads;
-import io.tidemark.broker.net.ClientEviction;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
@@ -406,11 +405,6 @@ new LeaseTerms((int) TimeUnit.MINUTES.toMillis(1), LeaseTerms.UNKNOWN, 0, 0));
         network.setAnyShardStuck(true);
         images.reportStuckShard(1);
         images.setReplacedWhileStuck(true);
-    }
-
-    /** Closes the connections that a stuck broker closes when it has lost a leadership. */
-    public void evictClients() {
-        network.evict(new ClientEviction(shards.shard(0)::equals));
     }
 
     public void unblockShard() {

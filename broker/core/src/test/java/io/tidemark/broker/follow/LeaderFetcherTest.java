@@ -14,6 +14,7 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.partition.SimulatedReplicas;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.sim.FailingFaultHandler;
@@ -67,6 +68,8 @@ class LeaderFetcherTest {
     private final LogStore store = SimulatedReplicas.store(SELF, disk, scheduler.clock(),
             new SeededRandomness(1),
             faults, 10, LogConfig.DEFAULT, List.of(Path.of("/data")));
+    private final ReplicaContext replicas = SimulatedReplicas.context(shard, scheduler.clock(),
+            process.pool("io", 1, 10, 0), faults, fetchers);
     private final Partition partition = openPartition(ID);
     private final List<SentRequest> requests = new ArrayList<>();
     private boolean isReachable;
@@ -178,25 +181,26 @@ class LeaderFetcherTest {
     }
 
     @Test
-    void fetcherOfManyPartitionsWaitsUntilASlowDiskHasTakenItsRecords() {
+    void allPartitionsOfATopicLeaveTheSessionUntilASlowDiskHasTakenItsRecords() {
         store.directories().getFirst().paceBy(new DirectoryWrites() {
             @Override
             public double bytesPerMs() {
                 return 1_000;
             }
         });
+        assign(openPartition(new TopicIdPartition(ID.topicId(), 1, "t")), LEADER, BrokerIds.of(SELF, LEADER));
         assign(openPartition(new TopicIdPartition(new Uuid(2, 2), 0, "idle")), LEADER,
                 BrokerIds.of(SELF, LEADER));
         isReachable = true;
         passMs(2_000);
-        int connection = requests.getLast().connection();
-        int before = requests.size();
 
-        answer(requests.getLast(), 6_000_000);
-        passMs(900);
-        assertThat(requests.stream().skip(before)).noneMatch(each -> each.connection() == connection);
-        passMs(200);
-        assertThat(requests.stream().skip(before)).anyMatch(each -> each.connection() == connection);
+        answer(requests.getLast(), 600_000);
+        passMs(1);
+        assertThat(requests.stream().flatMap(each -> each.request().forgottenTopicsData().stream()))
+                .singleElement().satisfies(topic -> {
+                    assertThat(topic.topicId()).isEqualTo(ID.topicId());
+                    assertThat(topic.partitions()).containsExactlyInAnyOrder(0, 1);
+                });
     }
 
     /** The leader would not repeat the high watermark of the response that came in between. */
@@ -425,7 +429,6 @@ class LeaderFetcherTest {
     }
 
     private Partition openPartition(TopicIdPartition id) {
-        return SimulatedReplicas.open(shard, scheduler.clock(), process.pool("io", 1, 10, 0), faults,
-                fetchers, store, id, 1);
+        return SimulatedReplicas.open(replicas, store, id, 1);
     }
 }

@@ -20,20 +20,10 @@ class BytesInDoubtTest {
         return requests;
     }
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({"a full link takes one request, 75000, 0, 1200, 1",
-        "a fast link takes the most bytes, 75000, 1, 100000, 13",
-        "so does a long one, 75000, 50, 100000, 13",
-        "and a very long one, 75000, 500, 100000, 13",
-        "small requests keep the least bytes, 2000, 0, 100, 32",
-        "a large request is alone, 2000000, 1, 100000, 1"})
-    void limitSettlesAtWhatTheLinkNeeds(String name, int requestBytes, int roundTripMs, int bytesPerMs,
-            int expectedRequests) {
-        for (int round = 0; round < 100; round++) {
-            long bytes = (long) fill(requestBytes) * requestBytes;
-            limit.add(bytes, roundTripMs * MS_NANOS + bytes * MS_NANOS / bytesPerMs, roundTripMs);
-        }
-        assertThat(fill(requestBytes)).as(name).isEqualTo(expectedRequests);
+    @ParameterizedTest
+    @CsvSource({"75000, 13", "2000000, 1"})
+    void connectionTakesRequestsUpToTheLimitAndOneOfAnySize(int requestBytes, int expectedRequests) {
+        assertThat(fill(requestBytes)).isEqualTo(expectedRequests);
     }
 
     @Test
@@ -51,10 +41,9 @@ class BytesInDoubtTest {
     }
 
     @Test
-    void waitIsReportedIfItIsLongOrAtTheLargestLimit() {
+    void waitAtTheLimitIsReported() {
         assertThat(heldMs(BytesInDoubt.MAX_BYTES, 0)).isEqualTo(1);
-        assertThat(heldMs(BytesInDoubt.MIN_BYTES, BytesInDoubt.MIN_REPORTED_MS - 1)).isZero();
-        assertThat(heldMs(BytesInDoubt.MIN_BYTES, 300)).isEqualTo(300);
+        assertThat(heldMs(BytesInDoubt.MAX_BYTES, 300)).isEqualTo(300);
         assertThat(heldMs(1, 300)).isZero();
     }
 }

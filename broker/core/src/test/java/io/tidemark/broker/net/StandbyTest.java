@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -59,8 +58,8 @@ class StandbyTest {
         return request.connection();
     }
 
-    private void evict(boolean keepsAsyncWriters) {
-        network.evict(new ClientEviction(network.shard(0)::equals, _ -> keepsAsyncWriters));
+    private void evict() {
+        network.evict(new ClientEviction(network.shard(0)::equals));
     }
 
     @Test
@@ -108,43 +107,13 @@ class StandbyTest {
     }
 
     @Test
-    void asyncWritersOfTheStuckShardCanBeEvictedLaterThanItsOtherClients() throws Exception {
-        try (RawClient writer = network.client(); RawClient other = network.client()) {
-            AsyncWriter.mark(exchange(writer));
-            exchange(other);
-            blockShard();
-            evict(true);
-            assertThat(other.isClosed()).isTrue();
-            blocked.releaseAll();
-            exchange(writer);
-
-            blockShard();
-            evict(false);
-            assertThat(writer.isClosed()).isTrue();
-        }
-    }
-
-    @Test
-    void asyncWriterRemembersOnlyItsLatestNewTopics() throws Exception {
-        try (RawClient client = network.client()) {
-            AsyncWriter writer = AsyncWriter.mark(exchange(client));
-            for (int i = 0; i <= AsyncWriter.MAX_NEW_TOPICS; i++) {
-                writer.addNewTopic(new Uuid(1, i));
-                writer.addNewTopic(new Uuid(1, i));
-            }
-            assertThat(writer.hasNewTopic(new Uuid(1, 0)::equals)).isFalse();
-            assertThat(writer.hasNewTopic(new Uuid(1, 1)::equals)).isTrue();
-        }
-    }
-
-    @Test
     void onlyTheWritesInAnEvictedConnectionAreStillHandled() throws Exception {
         try (RawClient client = network.client()) {
             exchange(client);
             blockShard();
             client.send(RawClient.frame(ApiKeys.DELETE_TOPICS, (short) 1, 1, new DeleteTopicsRequestData()));
             client.send(RawClient.frame(ApiKeys.PRODUCE, (short) 3, 2, new ProduceRequestData()));
-            evict(true);
+            evict();
             assertThat(client.isClosed()).isTrue();
         }
         blocked.releaseAll();
@@ -177,7 +146,7 @@ class StandbyTest {
         try (RawClient client = network.client()) {
             exchange(client);
             blockShard();
-            network.evict(new ClientEviction(network.shard(0)::equals, _ -> false, /* maxDrainMs= */ 50));
+            network.evict(new ClientEviction(network.shard(0)::equals, /* maxDrainMs= */ 50));
             blocked.releaseAll();
             Waits.until("it is closed", () -> network.connectionCount() == 0);
         }
@@ -188,9 +157,9 @@ class StandbyTest {
         try (RawClient client = network.client()) {
             exchange(client);
             blockShard();
-            evict(false);
+            evict();
             int tasks = network.pendingTasks(0);
-            evict(false);
+            evict();
             assertThat(network.pendingTasks(0)).isEqualTo(tasks);
         }
     }
@@ -202,7 +171,7 @@ class StandbyTest {
         try (RawClient idle = network.client(); RawClient waiting = network.client()) {
             exchange(idle);
             send(waiting);
-            evict(false);
+            evict();
             assertThat(waiting.isClosed()).isTrue();
             // The idle client must not begin a request before the standby has looked at it.
             CompletableFuture.runAsync(() -> {}, network.hosts.standby()).join();
@@ -217,7 +186,7 @@ class StandbyTest {
             blockShard();
             gone.setSoLinger(true, 0);
         }
-        evict(false);
+        evict();
         blocked.releaseAll();
         Waits.until("it is closed", () -> network.connectionCount() == 0);
     }

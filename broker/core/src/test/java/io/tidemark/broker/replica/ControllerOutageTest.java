@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
-import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.PartitionCreated;
+import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Broker 1 leads a partition, and gets no further response from the controllers. */
 class ControllerOutageTest {
@@ -20,9 +26,11 @@ class ControllerOutageTest {
     private static final int EXPIRED_MS = SESSION_MS + ControllerContact.TAKE_OVER_MS + 1;
     private static final int FETCH_WAIT_MS = 3_000;
     private static final Uuid TOPIC = new Uuid(1, 1);
+    private static final TopicIdPartition PARTITION = new TopicIdPartition(TOPIC, 0, "t");
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
-    private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS, () -> 0);
+    private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS,
+ new Allowance(scheduler.clock(), () -> 0));
     private final MetadataCache images = new MetadataCache(NodeConfigs.of("process.roles=broker", "node.id=1",
             "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
             "controller.listener.names=CONTROLLER"), contact);
@@ -32,7 +40,7 @@ class ControllerOutageTest {
                 Events.registered(2, 20), Events.unfenced(2, 20), Events.registered(3, 30),
                 Events.unfenced(3, 30),
                 Events.topic(TOPIC, "t"), Events.created(partition)), 8).after());
-        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
+        contact.onResponse(scheduler.clock().monotonicNanos(), LeaseTerms.NONE);
     }
 
     private boolean mayHaveSuccessorAfter(int ms, int... fetching) {
@@ -63,38 +71,39 @@ class ControllerOutageTest {
     void fetchesDuringAnEarlierOutageProveNothing() {
         lead(Events.partition(TOPIC, 0, 1, 2, 3));
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS, 2, 3)).isFalse();
-        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
+        contact.onResponse(scheduler.clock().monotonicNanos(), LeaseTerms.NONE);
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isTrue();
     }
 
-    @Test
-    void leaderOfAnAsyncTopicExpectsToStayForNineSeconds() {
+    @ParameterizedTest
+    @CsvSource({"7000, , 7000", "0, 7000, 7000", "7000, 4000, 4000"})
+    void failoverDelayOfTheTopicOrTheControllerExtendsTheLease(int ofController, @Nullable String ofTopic,
+            int delayMs) {
         lead(Events.partition(TOPIC, 0, 1, 2, 3));
-        images.set(images.get().replay(List.of(Events.asyncTopics(1, 10, List.of(TOPIC))), 9).after());
-        TopicIdPartition partition = new TopicIdPartition(TOPIC, 0, "t");
-        scheduler.runForMs(9_000, 100);
-        assertThat(images.survivesShortOutage(partition)).isTrue();
-        assertThat(images.redirectIfIsolated(partition)).isFalse();
-        scheduler.runForMs(ControllerContact.TAKE_OVER_MS, 100);
-        assertThat(images.survivesShortOutage(partition)).isFalse();
-        assertThat(images.redirectIfIsolated(partition)).isTrue();
+        if (ofTopic != null)
+            setDelay(ofTopic);
+        contact.onResponse(scheduler.clock().monotonicNanos(), new LeaseTerms(0, SESSION_MS, ofController, 0));
+        scheduler.runForMs(SESSION_MS / 2 + delayMs, 100);
+        assertThat(images.holdsLease(PARTITION)).isTrue();
+        scheduler.runForMs(SESSION_MS / 2 + ControllerContact.TAKE_OVER_MS, 100);
+        assertThat(images.holdsLease(PARTITION)).isFalse();
+        assertThat(images.redirectIfIsolated(PARTITION)).isFalse();
+        scheduler.runForMs(1, 100);
+        assertThat(images.redirectIfIsolated(PARTITION)).isTrue();
+    }
+
+    private void setDelay(String ms) {
+        images.set(images.get().replay(
+                List.of(Events.config(ConfigResourceType.TOPIC, "t", Map.of("leader.failover.delay.ms", ms))), 9)
+                .after());
     }
 
     @Test
-    void asyncTopicIsAwaitedOnlyWhileTheControllersCanRecordIt() {
-        TopicIdPartition partition = new TopicIdPartition(TOPIC, 0, "t");
+    void failoverDelayDoesNotCountWithAControllerThatIgnoresIt() {
         lead(Events.partition(TOPIC, 0, 1, 2, 3));
-        assertThat(images.awaitsAsyncTopic(partition)).as("at an earlier level").isFalse();
-        ClusterImage upgraded = images.get().replay(List.of(
-                Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_ASYNC_TOPICS)), 9)
-                .after();
-        images.set(upgraded);
-        assertThat(images.awaitsAsyncTopic(partition)).isTrue();
-        images.set(upgraded.replay(List.of(Events.asyncTopics(1, 10, List.of(TOPIC))), 10).after());
-        assertThat(images.awaitsAsyncTopic(partition)).as("once it is recorded").isFalse();
-        images.set(upgraded);
-        scheduler.runForMs(EXPIRED_MS, 100);
-        assertThat(images.awaitsAsyncTopic(partition)).as("without controllers").isFalse();
+        setDelay("7000");
+        scheduler.runForMs(SESSION_MS / 2 + 1, 100);
+        assertThat(images.holdsLease(PARTITION)).isFalse();
     }
 
     @Test
@@ -112,7 +121,7 @@ class ControllerOutageTest {
         assertThat(redirectsAfter(1)).isTrue();
         assertThat(redirectsAfter(0, 3)).isFalse();
         assertThat(redirectsAfter(SESSION_MS + FETCH_WAIT_MS)).isTrue();
-        contact.onResponse(scheduler.clock().monotonicNanos(), 0);
+        contact.onResponse(scheduler.clock().monotonicNanos(), LeaseTerms.NONE);
         assertThat(redirectsAfter(0)).isFalse();
         assertThat(contact.redirected()).isEmpty();
     }

@@ -13,38 +13,32 @@ import org.junit.jupiter.api.Test;
 class LogWaitersTest {
     private static final TopicIdPartition PARTITION = new TopicIdPartition(new Uuid(1, 1), 0, "t");
 
+    private static final int TIMEOUT_MS = 20_000;
+
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedShard shard = scheduler.process("broker").shard("shard");
     private final List<Integer> ran = new ArrayList<>();
     private boolean isExpected = true;
-    private final LogWaiters waiters = new LogWaiters(shard, _ -> isExpected);
+    private final LogWaiters waiters = new LogWaiters(shard, scheduler.clock(), _ -> isExpected);
 
     @Test
-    void noWriteWaitsBeyondTheLimit() {
-        add(1);
-        passMs(LogWaiters.MAX_WAIT_MS - 1_000);
+    void eachWriteWaitsUntilItsOwnDeadline() {
+        add(1, 2 * TIMEOUT_MS);
         add(2);
+        passMs(TIMEOUT_MS - 1);
         assertThat(ran).isEmpty();
-        passMs(2_000);
-        assertThat(ran).containsExactly(1, 2);
-    }
-
-    @Test
-    void writesWithoutAcksOutwaitTheOthers() {
-        add(1, false);
-        add(2);
-        passMs(LogWaiters.MAX_WAIT_WITHOUT_ACKS_MS - 1_000);
+        passMs(1);
         assertThat(ran).containsExactly(2);
-        passMs(2_000);
+        passMs(TIMEOUT_MS);
         assertThat(ran).containsExactly(2, 1);
     }
 
     @Test
-    void releaseRunsWritesWithAndWithoutAcks() {
-        add(1, false);
+    void releaseRunsTheWritesInTheirOrder() {
+        add(1, 2 * TIMEOUT_MS);
         add(2);
         shard.run(() -> waiters.release(PARTITION));
-        assertThat(ran).containsExactlyInAnyOrder(1, 2);
+        assertThat(ran).containsExactly(1, 2);
     }
 
     @Test
@@ -59,19 +53,20 @@ class LogWaitersTest {
     @Test
     void aReleaseDoesNotShortenTheWaitOfLaterWrites() {
         add(1);
-        passMs(LogWaiters.MAX_WAIT_MS / 2);
+        passMs(TIMEOUT_MS / 2);
         shard.run(() -> waiters.release(PARTITION));
         add(2);
-        passMs(LogWaiters.MAX_WAIT_MS - 1_000);
+        passMs(TIMEOUT_MS - 1_000);
         assertThat(ran).containsExactly(1);
     }
 
     private boolean add(int write) {
-        return add(write, true);
+        return add(write, TIMEOUT_MS);
     }
 
-    private boolean add(int write, boolean hasAcks) {
-        return shard.call(() -> waiters.add(PARTITION, hasAcks, () -> ran.add(write)));
+    private boolean add(int write, int timeoutMs) {
+        long deadlineMs = scheduler.clock().monotonicMs() + timeoutMs;
+        return shard.call(() -> waiters.add(PARTITION, deadlineMs, () -> ran.add(write)));
     }
 
     private void passMs(long ms) {

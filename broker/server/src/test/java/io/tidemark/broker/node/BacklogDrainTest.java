@@ -8,6 +8,7 @@ import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SimulatedClock;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 import org.apache.kafka.common.TopicIdPartition;
@@ -61,22 +62,9 @@ class BacklogDrainTest {
     }
 
     @Test
-    void keepsWaitingForANeededFollowerThatLeavesTheIsrMeanwhile() throws Exception {
-        assertThat(waitMs(ms -> List.of(ms < 10_000 ? leader(0, ms, 30_000) : withoutThird(ms, 30_000))))
-                .isEqualTo(30_000);
-    }
-
-    @Test
-    void givesUpOnAFollowerThatHasLeftTheIsrAndCopiesNothing() throws Exception {
-        assertThat(waitMs(ms -> List.of(ms < 1_000 ? leader(0, ms, 30_000) : withoutThird(1_000, 30_000))))
-                .isEqualTo(1_000 + BacklogDrain.NO_PROGRESS_MS);
-        assertThat(lines.messages()).noneMatch(each -> each.contains("may be lost"));
-    }
-
-    @Test
-    void doesNotWaitForAFollowerThatWasOutOfSyncBefore() throws Exception {
-        assertThat(waitMs(ms -> List.of(ms < 1_000 ? replica(0, true, MIN_ISR, ms, 30_000)
-                : withoutThird(ms, 30_000)))).isEqualTo(1_000);
+    void doesNotWaitForRecordsThatHaveNotBeenAcknowledged() throws Exception {
+        assertThat(waitMs(_ -> List.of(replica(0, true, 3, 0, 10, false)))).isZero();
+        assertThat(lines.messages()).isEmpty();
     }
 
     @Test
@@ -104,19 +92,13 @@ class BacklogDrainTest {
 
     private static ReplicaReading replica(int partition, boolean isLeader, int isr, long highWatermark,
             long endOffset) {
-        return replica(partition, isLeader, isr, highWatermark, endOffset, -1);
-    }
-
-    /** A leader whose ISR has everything, and has no reserve. */
-    private static ReplicaReading withoutThird(long outOfSyncOffset, long endOffset) {
-        return replica(0, true, MIN_ISR, endOffset, endOffset, outOfSyncOffset);
+        return replica(partition, isLeader, isr, highWatermark, endOffset, true);
     }
 
     private static ReplicaReading replica(int partition, boolean isLeader, int isr, long highWatermark,
-            long endOffset, long outOfSyncOffset) {
+            long endOffset, boolean hasUnreplicatedAcks) {
         return new ReplicaReading(new TopicIdPartition(Uuid.ONE_UUID, partition, "events"), isLeader, false,
                 true, 3, isr, MIN_ISR, endOffset, 1, 0, highWatermark, highWatermark, endOffset,
-                outOfSyncOffset,
-                new BackpressureView(endOffset - highWatermark, 0, 0, false, "", false, false));
+                new BackpressureView(endOffset - highWatermark, 0, Map.of(), null, "", false, hasUnreplicatedAcks));
     }
 }

@@ -20,9 +20,11 @@ import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.common.tls.NodeTls;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.StalledTopic;
+import io.tidemark.replication.directory.LogStore;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
@@ -57,15 +59,17 @@ class StallMonitorTest {
     private final Shard idleTimers = new SimulatedScheduler(1).process("broker").shard("metadata");
     private final PendingOpenings openings = new PendingOpenings(clock);
     private final Semaphore mayContinue = new Semaphore(0);
+    private LogStore store;
     private StallMonitor monitor;
 
     @BeforeEach
     void blockTheShardOfAServingBroker() throws Exception {
         Disk disk = new SimulatedDisk(1);
+        store = EmptyLogStores.open(disk, clock, Path.of("/data"));
         monitor = new StallMonitor(
                 new NodeEnvironment(disk, clock, new SeededRandomness(1), faults, LogLevels.NONE, "1.0",
                         new StopRequest()),
-                detector, EmptyLogStores.open(disk, clock, Path.of("/data")), openings, images,
+                detector, store, openings, images,
                 new ClientNetwork(config, hosts, clock,
                         new ConnectionSecurity(NodeTls.load(config),
                                 NodeAuthentication.load(config, () -> images.get().access(), clock),
@@ -102,17 +106,6 @@ class StallMonitorTest {
 
         continueAndDrain();
         assertThat(reportedStuckMs()).isZero();
-    }
-
-    @Test
-    void leadersLearnOfAGapBetweenTheChecks() {
-        monitor.watchShards(idleTimers);
-        clock.advanceMs(250);
-        monitor.watchShards(idleTimers);
-        assertThat(images.wasPaused(60_000, clock.monotonicMs())).isFalse();
-        clock.advanceMs(14_000);
-        monitor.watchShards(idleTimers);
-        assertThat(images.wasPaused(60_000, clock.monotonicMs())).isTrue();
     }
 
     @Test
@@ -155,6 +148,33 @@ class StallMonitorTest {
         assertThat(report.getDiskStalledMs()).isEqualTo(StallMonitor.MIN_OPENING_STALL_MS);
         assertThat(report.getTopicsList())
                 .containsExactly(StalledTopic.newBuilder().setName("t").addPartitions(1).build());
+    }
+
+    @Test
+    void everyStallIsReportedWithItsOwnTimeAndLeaders() throws InterruptedException {
+        continueAndDrain();
+        Uuid id = new Uuid(1, 1);
+        apply(Events.registered(OTHER, EPOCH + 1));
+        apply(Events.unfenced(OTHER, EPOCH + 1));
+        apply(Events.topic(id, "t"));
+        for (int i = 0; i < 2; i++)
+            apply(Events.created(Events.partition(id, i, SELF, OTHER)));
+        store.create(new TopicPartition("t", 0), id);
+        store.directories().getFirst().paceBy(new DirectoryWrites() {
+            @Override
+            public long stalledMs() {
+                return 2_000;
+            }
+        });
+        openings.begin(new TopicPartition("t", 1));
+
+        StallReport report = reportAfter(10_000);
+        assertThat(report.getDiskStalledMs()).isEqualTo(10_000);
+        assertThat(report.getTopics(0).getPartitionsList()).containsExactly(1);
+        assertThat(report.getOtherDirectoriesList()).singleElement().satisfies(other -> {
+            assertThat(other.getStalledMs()).isEqualTo(2_000);
+            assertThat(other.getTopics(0).getPartitionsList()).containsExactly(0);
+        });
     }
 
     private StallReport reportAfter(long ms) throws InterruptedException {

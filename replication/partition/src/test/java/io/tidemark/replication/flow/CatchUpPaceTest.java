@@ -15,9 +15,8 @@ class CatchUpPaceTest {
     private static final int STEP_MS = 10;
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
-    private final WriterRecovery recovery = new WriterRecovery();
     private final SharedWindow shared = new SharedWindow(scheduler.process("process").shard("shard"),
-            scheduler.clock(), ReplicationLimits.DEFAULT, recovery);
+            scheduler.clock(), ReplicationLimits.DEFAULT);
     private final CatchUpPace.Share heavy = shared.newCatchUpShare();
     private final CatchUpPace.Share light = shared.newCatchUpShare();
     private boolean isSaturated;
@@ -57,28 +56,6 @@ class CatchUpPaceTest {
     }
 
     @Test
-    void writerWhoseLoadFittedGetsTimeToSendWhatItHasQueued() {
-        int offered = 4_000;
-        long queued = 0;
-        long slowest = offered;
-        for (int i = 0; i < 100; i++) {
-            long rate = period((int) Math.min(offered + queued, 2L * offered), 2_000);
-            queued = Math.max(0, queued + offered - rate);
-            slowest = Math.min(slowest, rate);
-            assertThat(queued * PERIOD_MS / offered).as("the wait in period %d", i).isLessThan(15_000);
-        }
-        assertThat(slowest).isLessThan(2_000);
-    }
-
-    @Test
-    void writersAlsoRecoverFromThePaceOfAnotherShard() {
-        isSaturated = true;
-        settledRate(10_000, 10_000);
-        recovery.grantUntil(scheduler.clock().monotonicMs() + PERIOD_MS);
-        assertThat(period(10_000, 10_000)).isEqualTo(10_000);
-    }
-
-    @Test
     void followerThatGainsSlowlyCostsOnlyWritersThatWaitAnyway() {
         assertThat(settledRate(10_000, 12_000)).isEqualTo(10_000);
         isSaturated = true;
@@ -87,41 +64,43 @@ class CatchUpPaceTest {
 
     @Test
     void smallLoadIsNeverSlowedDown() {
+        isSaturated = true;
         int rate = (int) (CatchUpPace.MIN_PERIOD_BYTES / PERIOD_MS) - 20;
         assertThat(settledRate(rate, rate)).isEqualTo(rate);
     }
 
     @Test
-    void slowFollowerCostsWritersThatFitNothing() {
-        for (int i = 0; i < 10; i++)
-            assertThat(period(10_000, 2_000)).isEqualTo(10_000);
+    void writersThatTheWindowDoesNotHoldBackAreNeverSlowedDown() {
+        for (int copied : List.of(2_000, 5_000, 10_000))
+            assertThat(settledRate(10_000, copied)).isEqualTo(10_000);
     }
 
     @Test
     void followerThatStopsReleasesTheWriters() {
+        isSaturated = true;
         settledRate(10_000, 10_000);
         assertThat(period(10_000, 0)).isCloseTo(5_000, withinPercentage(5));
         assertThat(period(10_000, 0)).isEqualTo(10_000);
     }
 
     @Test
-    void slowFollowerIsTriedEverMoreRarely() {
+    void slowFollowerIsTriedRarely() {
         isSaturated = true;
         List<Integer> rests = new ArrayList<>();
         int rest = 0;
-        while (rests.size() < 9) {
+        while (rests.size() < 3) {
             long rate = period(10_000, 1_000);
             assertThat(rate).isGreaterThanOrEqualTo(4_900);
             if (rate < 10_000)
                 rests.add(rest);
             rest = rate < 10_000 ? 0 : rest + 1;
         }
-        assertThat(rests).containsExactly(1, CatchUpPace.MIN_REST_PERIODS, 4, 8, 16, 32, 64,
-                CatchUpPace.MAX_REST_PERIODS, CatchUpPace.MAX_REST_PERIODS);
+        assertThat(rests).containsExactly(1, CatchUpPace.REST_PERIODS, CatchUpPace.REST_PERIODS);
     }
 
     @Test
     void largeBatchesOfManyPartitionsArePaidForBeyondOnePeriod() {
+        isSaturated = true;
         settledRate(1_000, 1_000);
         for (int i = 0; i < 10; i++)
             shared.newCatchUpShare().appended(1_000_000);
@@ -131,6 +110,7 @@ class CatchUpPaceTest {
 
     @Test
     void hugeBatchDelaysItsPartitionByLessThanAPeriod() {
+        isSaturated = true;
         settledRate(1_000, 1_000);
         heavy.appended(100_000_000);
         assertThat(heavy.delayMs()).isBetween(PERIOD_MS / 2L, (long) PERIOD_MS);

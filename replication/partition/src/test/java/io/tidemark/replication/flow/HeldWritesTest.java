@@ -24,6 +24,11 @@ class HeldWritesTest {
         }
 
         @Override
+        public long deadlineMs() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
         public void proceed() {}
 
         @Override
@@ -39,8 +44,11 @@ class HeldWritesTest {
 
     private List<Integer> drain() {
         List<Integer> sizes = new ArrayList<>();
-        while (!held.isEmpty())
-            sizes.add(held.removeFirst(0).bytes());
+        while (!held.isEmpty()) {
+            IncomingWrite first = held.firstWrites().findFirst().orElseThrow();
+            held.remove(first, 0);
+            sizes.add(first.bytes());
+        }
         return sizes;
     }
 

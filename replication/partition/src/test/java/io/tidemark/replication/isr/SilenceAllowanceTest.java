@@ -2,6 +2,7 @@ package io.tidemark.replication.isr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.common.port.delay.TimerLag;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.sim.SimulatedClock;
@@ -12,8 +13,8 @@ class SilenceAllowanceTest {
     private static final ReplicationLimits LIMITS = ReplicationLimits.DEFAULT;
 
     private final SimulatedClock clock = new SimulatedClock();
-    private int congestionMs;
-    private final SilenceAllowance allowance = new SilenceAllowance(clock, LIMITS, () -> congestionMs);
+    private int nodeAllowanceMs;
+    private final SilenceAllowance allowance = new SilenceAllowance(LIMITS, () -> nodeAllowanceMs);
 
     private void fireTimers(int count, long lateMs) {
         for (int i = 0; i < count; i++) {
@@ -33,13 +34,13 @@ class SilenceAllowanceTest {
 
     @Test
     void followersGetMoreTimeWhenTheFirstWritersWaitHoweverLongTheShardWasIdle() {
-        SilenceAllowance first = new SilenceAllowance(clock, LIMITS, () -> 0);
+        SilenceAllowance first = new SilenceAllowance(LIMITS, () -> 0);
         ReplicaProgress follower = new ReplicaProgress(2, 0);
         clock.advanceMs(3_600_000);
 
         first.timerFired(0, false, clock.monotonicMs());
         clock.advanceMs(LIMITS.stallMs());
-        assertThat(first.allowedMs(follower, false, clock.monotonicMs())).isGreaterThan(LIMITS.stallMs());
+        assertThat(first.allowedMs(follower, false, clock.monotonicMs())).isEqualTo(LIMITS.stallMs());
 
         clock.advanceMs(LIMITS.replicaLagTimeMaxMs() - LIMITS.stallMs());
         first.timerFired(0, false, clock.monotonicMs());
@@ -47,18 +48,19 @@ class SilenceAllowanceTest {
     }
 
     @Test
-    void onAStarvedMachineOnlyTheLagTimeRemovesAFollower() {
-        fireTimers(TimerLag.FREQUENT, 100);
-        assertThat(allowedMs()).isEqualTo(LIMITS.replicaLagTimeMaxMs());
+    void lateTimerIsASignOfLoad() {
+        fireTimers(1, 100);
+        assertThat(allowedMs()).isEqualTo(LIMITS.stallMs());
         fireTimers(100, 0);
         assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs());
     }
 
     @Test
-    void congestionGivesAFollowerMoreTimeUpToTheLagTime() {
-        congestionMs = 4_000;
+    void allowanceOfTheNodeGivesAFollowerMoreTimeUpToTheLagTime() {
+        nodeAllowanceMs = 4_000;
         assertThat(allowedMs()).isEqualTo(LIMITS.quickLagMs() + 4_000);
-        fireTimers(TimerLag.FREQUENT, 100);
+        nodeAllowanceMs = Allowance.MAX_MS;
+        fireTimers(1, 100);
         assertThat(allowedMs()).isEqualTo(LIMITS.replicaLagTimeMaxMs());
     }
 

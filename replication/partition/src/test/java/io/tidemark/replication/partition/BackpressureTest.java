@@ -3,14 +3,19 @@ package io.tidemark.replication.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.replication.flow.WaitCause;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackpressureTest {
     private static final int ALL = ProduceRequest.ALL;
@@ -19,7 +24,7 @@ class BackpressureTest {
     /** The batches of 1 MB that fill the smallest shared window. */
     private static final int FIRST_WINDOW = 5;
 
-    private final OneReplica it = new OneReplica();
+    private final OneReplica it = new OneReplica(LogConfig.DEFAULT, 2, 1_000);
 
     @BeforeEach
     void lead() {
@@ -31,7 +36,7 @@ class BackpressureTest {
     }
 
     private List<TestWrite> flood(int batches) {
-        return Stream.generate(() -> write(1)).limit(batches).toList();
+        return Stream.generate(() -> write(ALL)).limit(batches).toList();
     }
 
     private void followersReach(long offset) {
@@ -50,6 +55,7 @@ class BackpressureTest {
         assertThat(writes.getLast().results.results).isEmpty();
 
         followersReach(FIRST_WINDOW);
+        followersReach(writes.size());
         for (int i = 0; i < writes.size(); i++)
             assertThat(writes.get(i).results.results.getFirst().baseOffset()).isEqualTo(i);
     }
@@ -78,24 +84,10 @@ class BackpressureTest {
     }
 
     @Test
-    void roundTripIsThatOfTheFarthestFollower() {
-        assertThat(it.call(it.partition::followerRoundTripMs)).isZero();
-        new TestWrite(it.partition, ALL, 100).admit(it);
-        followersReach(0);
-        for (int follower : List.of(2, 3))
-            it.run(() -> it.partition.sentToFollower(follower, 0, 100, 100, MB));
-        it.passMs(10);
-        it.followerFetches(2, 1, 1);
-        it.passMs(30);
-        it.followerFetches(3, 1, 1);
-        assertThat(it.call(it.partition::followerRoundTripMs)).isEqualTo(40);
-    }
-
-    @Test
     void partitionsShareOneWindowAndTakeTurns() {
         flood(20);
         List<TestWrite> others = IntStream.rangeClosed(1, 3)
-                .mapToObj(each -> new TestWrite(it.openAnother(each), 1, MB).admit(it)).toList();
+                .mapToObj(each -> new TestWrite(it.openAnother(each), ALL, MB).admit(it)).toList();
         assertThat(others).noneMatch(each -> each.hasProceeded);
         followersReach(3);
         assertThat(others).allMatch(each -> each.hasProceeded);
@@ -105,58 +97,14 @@ class BackpressureTest {
     @Test
     void lightWriterOfTheSamePartitionDoesNotWaitForTheBacklogOfOthers() {
         flood(100);
-        TestWrite light = new TestWrite(it.partition, 1, 100);
+        TestWrite light = new TestWrite(it.partition, ALL, 100);
         light.writer = "shop";
         light.admit(it);
         followersReach(FIRST_WINDOW);
+        followersReach(FIRST_WINDOW + 1);
         assertThat(light.results.results).extracting(ProduceResult::baseOffset)
                 .containsExactly((long) FIRST_WINDOW);
         assertThat(view().heldWrites()).isEqualTo(101 - it.log.logEndOffset());
-    }
-
-    private TestWrite writeOfShop(int bytes) {
-        return writeOfShop(ALL, bytes);
-    }
-
-    private TestWrite writeOfShop(int acks, int bytes) {
-        TestWrite write = new TestWrite(it.partition, acks, bytes);
-        write.writer = "shop";
-        return write.admit(it);
-    }
-
-    /** Leaves a backlog of 600 ms, with a full window and a full reserve. */
-    private void floodForLong() {
-        flood(20);
-        it.passMs(300);
-        followersReach(1);
-        it.passMs(300);
-    }
-
-    @Test
-    void lightWriterPassesAFullWindowWithinTheReserveAndInItsOwnOrder() {
-        floodForLong();
-        assertThat(writeOfShop(100_000).hasProceeded).isTrue();
-        assertThat(writeOfShop(100_000).hasProceeded).isFalse();
-        assertThat(writeOfShop(100).hasProceeded).isFalse();
-    }
-
-    @Test
-    void lightWriterThatHadToQueueIsReleasedFromTheReserve() {
-        flood(20);
-        it.passMs(300);
-        followersReach(1);
-        List<TestWrite> light = List.of(writeOfShop(50_000), writeOfShop(50_000));
-        assertThat(light).noneMatch(each -> each.hasProceeded);
-        it.passMs(400);
-        assertThat(light).allMatch(each -> each.hasProceeded);
-    }
-
-    @Test
-    void lightWriterWithAcksOnePassesAFullWindowWithinTheReserve() {
-        floodForLong();
-        assertThat(writeOfShop(1, 100_000).hasProceeded).isTrue();
-        List<TestWrite> queued = List.of(writeOfShop(1, 100_000), writeOfShop(1, 100));
-        assertThat(queued).noneMatch(each -> each.hasProceeded);
     }
 
     @Test
@@ -207,67 +155,56 @@ class BackpressureTest {
     void isolatedLeaderSendsHeldWritersAway() {
         flood(FIRST_WINDOW);
         TestWrite write = write(ALL);
-        it.isSessionExpired = true;
+        it.loseControllers();
         it.passMs(600);
         assertThat(write.results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test
-    void silentFollowerIsRemovedForAHeldWriteWithAcksOne() {
-        TestWrite write = flood(FIRST_WINDOW + 1).getLast();
-        it.followerFetches(2, FIRST_WINDOW, 1);
+    void silentFollowerIsRemovedForAHeldWrite() {
+        outrun(FIRST_WINDOW + 1);
+        TestWrite write = write(ALL);
+        it.followerFetches(2, FIRST_WINDOW + 1, 1);
         it.passMs(500);
+        assertThat(write.hasProceeded).isFalse();
         assertThat(it.proposed.element().brokers()).containsExactly(1, 2);
         it.accept();
-        assertThat(write.results.error()).isEqualTo(Errors.NONE);
+        assertThat(write.hasProceeded).isTrue();
     }
 
-    @Test
-    void acksOneDoesNotWaitLongForAStoppedFollowerThatCannotBeRemoved() {
-        it.lead(1, 1, 2);
-        flood(FIRST_WINDOW);
-        TestWrite safe = write(ALL);
-        TestWrite quick = write(1);
-        it.passMs(2_600);
-        assertThat(quick.results.error()).isEqualTo(Errors.NONE);
-        assertThat(safe.hasProceeded).isFalse();
-    }
-
-    private TestWrite impatientWrite(String writer) {
-        return writeDueIn(200, writer);
-    }
-
-    private TestWrite writeDueIn(long ms, String writer) {
-        TestWrite write = new TestWrite(it.partition, 1, MB);
+    private TestWrite writeOf(String writer, int acks, int bytes, long timeoutMs) {
+        TestWrite write = new TestWrite(it.partition, acks, bytes);
         write.writer = writer;
-        write.deadlineMs = it.scheduler.clock().monotonicMs() + ms;
+        write.deadlineMs = it.nowMs() + timeoutMs;
         return write.admit(it);
     }
 
-    @Test
-    void writesPassAFullWindowAtTheirDeadlines() {
-        TestWrite patient = flood(FIRST_WINDOW + 1).getLast();
-        List<TestWrite> writes = List.of(writeDueIn(240, "job"), writeDueIn(280, "job"),
-                writeDueIn(240, "another job"));
-        it.passMs(239);
-        assertThat(writes).noneMatch(each -> each.hasProceeded);
-        it.passMs(1);
-        assertThat(writes).extracting(each -> each.hasProceeded).containsExactly(true, false, true);
-        it.passMs(40);
-        assertThat(writes).allMatch(each -> each.hasProceeded);
-        assertThat(patient.hasProceeded).isFalse();
+    private void outrun(int batches) {
+        for (int i = 0; i < batches; i++)
+            writeOf("job", 1, MB, 1_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void writesThatDoNotWaitForReplicationPassAFullWindow(int acks) {
+        TestWrite safe = flood(FIRST_WINDOW + 1).getLast();
+        for (int i = 0; i < 50; i++)
+            assertThat(writeOf("job", acks, MB, 0).results.error()).isEqualTo(Errors.NONE);
+        assertThat(safe.hasProceeded).isFalse();
     }
 
     @Test
-    void writeThatIsDueOnArrivalWaitsOnlyForItsOwnConnection() {
-        flood(FIRST_WINDOW + 1);
-        assertThat(writeDueIn(0, "job").hasProceeded).isTrue();
-        List<TestWrite> writes = List.of(writeDueIn(200, "job"), writeDueIn(0, "job"));
+    void writeIsDroppedAtItsDeadlineAndNeverAppendedAfterIt() {
+        flood(FIRST_WINDOW);
+        TestWrite first = writeOf("job", ALL, MB, 200);
+        TestWrite second = writeOf("job", ALL, MB, 250);
         it.passMs(199);
-        assertThat(writes).noneMatch(each -> each.hasProceeded);
-        it.passMs(20);
-        assertThat(writes).extracting(each -> each.results.results.getFirst().baseOffset()).hasSize(2)
-                .isSorted();
+        assertThat(first.isDropped).isFalse();
+        it.passMs(51);
+        assertThat(first.isDropped).isTrue();
+        followersReach(FIRST_WINDOW);
+        assertThat(second.isDropped).isTrue();
+        assertThat(it.log.logEndOffset()).isEqualTo(FIRST_WINDOW);
     }
 
     @Test
@@ -275,16 +212,14 @@ class BackpressureTest {
         flood(FIRST_WINDOW);
         TestWrite other = new TestWrite(it.openAnother(1), ALL, MB).admit(it);
         assertThat(other.hasProceeded).isFalse();
-        for (int i = 0; i < 20; i++)
-            writeDueIn(0, "job");
+        outrun(20);
         assertThat(other.hasProceeded).isTrue();
     }
 
     @Test
     void overrunPartitionBorrowsAgainOnceItsBacklogIsCopied() {
-        for (int i = 0; i < 20; i++)
-            writeDueIn(0, "job");
-        TestWrite patient = write(1);
+        outrun(20);
+        TestWrite patient = write(ALL);
         assertThat(patient.hasProceeded).isFalse();
         followersReach(20);
         it.passMs(5_000);
@@ -293,35 +228,16 @@ class BackpressureTest {
     }
 
     @Test
-    void writesThatOverrunLeaveTheReserveToLightWriters() {
-        for (int i = 0; i < 20; i++)
-            writeDueIn(0, "job");
-        followersReach(1);
-        for (int i = 0; i < 1_000; i++) {
-            TestWrite due = new TestWrite(it.partition, 0, 1_000);
-            due.deadlineMs = it.scheduler.clock().monotonicMs();
-            due.admit(it);
-        }
-        assertThat(new TestWrite(it.partition, 1, 1_000).admit(it).hasProceeded).isTrue();
-    }
-
-    @Test
-    void writeThatWouldTimeOutBehindAnOverrunAndBeStoredTwiceWaitsBeforeItsAppend() {
-        for (int i = 0; i < 70; i++)
-            writeDueIn(0, "job");
+    void writeThatWouldTimeOutBehindABacklogWaitsBeforeItsAppend() {
+        outrun(70);
         copySlowly(1, 2);
-        TestWrite idempotent = new TestWrite(it.partition, ALL, 100).admit(it);
-        assertThat(idempotent.hasProceeded).isTrue();
-        TestWrite repeated = new TestWrite(it.partition, ALL, 100);
-        repeated.results.isDuplicatedByRetry = true;
-        repeated.admit(it);
-        copySlowly(3, 17);
-        assertThat(repeated.hasProceeded).isFalse();
-        copySlowly(18, 22);
-        assertThat(repeated.hasProceeded).isTrue();
+        assertThat(writeOf("patient", ALL, 100, 60_000).hasProceeded).isTrue();
+        TestWrite write = writeOf("shop", ALL, 100, 10_000);
+        copySlowly(3, 30);
+        assertThat(write.isDropped).isTrue();
     }
 
-    /** At this rate, 50 batches take the longest time that a write may wait behind. */
+    /** Copies 50 batches in 20 s. */
     private void copySlowly(int firstOffset, int lastOffset) {
         for (int offset = firstOffset; offset <= lastOffset; offset++) {
             it.passMs(400);
@@ -330,64 +246,30 @@ class BackpressureTest {
     }
 
     @Test
-    void overrunIsReportedUntilTheFollowersHaveEverything() {
+    void acknowledgedBacklogIsReportedUntilTheFollowersHaveEverything() {
         flood(FIRST_WINDOW);
-        assertThat(view().hasOverrun()).isFalse();
-        writeDueIn(0, "job");
+        assertThat(view().hasUnreplicatedAcks()).isFalse();
+        outrun(1);
         followersReach(FIRST_WINDOW);
-        assertThat(view().hasOverrun()).isTrue();
+        assertThat(view().hasUnreplicatedAcks()).isTrue();
         followersReach(FIRST_WINDOW + 1);
-        assertThat(view().hasOverrun()).isFalse();
+        assertThat(view().hasUnreplicatedAcks()).isFalse();
     }
 
     @Test
-    void backlogIsReportedWhileItExceedsTheWindow() {
-        flood(FIRST_WINDOW);
-        it.call(() -> it.partition.checkLag(false));
-        assertThat(it.backlogReports).isOne();
-        followersReach(FIRST_WINDOW - 1);
-        it.call(() -> it.partition.checkLag(false));
-        assertThat(it.backlogReports).isOne();
-    }
-
-    @Test
-    void reassignmentDoesNotReplaceTheLeaderUntilItsBacklogIsCopied() {
-        it.lead(1, 1, 2);
-        it.isLeaving = true;
-        for (int i = 0; i < 20; i++)
-            writeDueIn(0, "job");
-        for (int offset = 1; offset <= 12; offset++) {
-            it.passMs(1_000);
-            it.followerFetches(2, offset, 1);
-        }
-        it.followerFetches(3, 12, 1);
-        assertThat(it.proposed).isEmpty();
-
-        followersReach(20);
-        assertThat(it.proposed.element().brokers()).containsExactly(1, 2, 3);
-    }
-
-    @Test
-    void impatientWriteStaysBehindAPatientOneOfItsConnection() {
+    void writeWithAcksOneStaysBehindAHeldOneOfItsConnection() {
         flood(FIRST_WINDOW + 1);
-        TestWrite write = impatientWrite("loader");
+        TestWrite write = write(1);
         it.passMs(400);
         assertThat(write.hasProceeded).isFalse();
-    }
-
-    @Test
-    void impatientWriterAlsoPassesBesideOneWithAcksAll() {
-        floodForLong();
-        writeOfShop(100);
-        TestWrite write = impatientWrite("job");
-        it.passMs(300);
-        assertThat(write.hasProceeded).isTrue();
+        followersReach(FIRST_WINDOW);
+        assertThat(write.results.results).extracting(ProduceResult::baseOffset).containsExactly(FIRST_WINDOW + 1L);
     }
 
     @Test
     void backlogOfAnOutageSlowsWritersDownButDoesNotStopThem() {
         it.lead(1, 1);
-        flood(50);
+        outrun(50);
         it.lead(1, 1, 2, 3);
         flood(10);
         assertThat(it.log.logEndOffset()).isEqualTo(50);
@@ -398,7 +280,7 @@ class BackpressureTest {
     @Test
     void viewHasTheTimeHeldBackAndTheHeaviestWriter() {
         flood(FIRST_WINDOW + 2);
-        TestWrite small = new TestWrite(it.partition, 1, 100);
+        TestWrite small = new TestWrite(it.partition, ALL, 100);
         small.writer = "shop";
         small.admit(it);
         it.passMs(300);
@@ -408,6 +290,6 @@ class BackpressureTest {
         followersReach(FIRST_WINDOW);
         followersReach(it.log.logEndOffset());
         it.passMs(10_000);
-        assertThat(view()).isEqualTo(new BackpressureView(0, 0, 300, false, "", false, false));
+        assertThat(view()).isEqualTo(new BackpressureView(0, 0, Map.of(WaitCause.REPLICATION, 300L), null, "", false, false));
     }
 }

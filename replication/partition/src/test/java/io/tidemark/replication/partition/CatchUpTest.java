@@ -2,6 +2,8 @@ package io.tidemark.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.throttle.Throttled;
 import org.junit.jupiter.api.Test;
 
@@ -10,14 +12,19 @@ class CatchUpTest {
     private static final int BATCH_BYTES = 50_000;
     private static final int BATCHES_PER_SECOND = 10;
 
-    private final OneReplica it = new OneReplica();
+    private final OneReplica it = new OneReplica(LogConfig.DEFAULT, 2, 1_000);
+    private int acks = ProduceRequest.ALL;
     private long copied;
+    /** How long each write has waited in its connection, which shows that the writers take all the capacity. */
+    private long heldMs = 1;
 
     /** Offers a batch for each one that broker 3 copies, and returns how many were appended. */
     private long writeAndCopy(int seconds) {
         long before = it.log.logEndOffset();
         for (int i = 0; i < seconds * BATCHES_PER_SECOND; i++) {
-            new TestWrite(it.partition, 1, BATCH_BYTES).admit(it);
+            TestWrite write = new TestWrite(it.partition, acks, BATCH_BYTES);
+            write.heldMs = heldMs;
+            write.admit(it);
             it.followerFetches(2, it.log.logEndOffset(), 1);
             copyOneBatch();
         }
@@ -51,7 +58,16 @@ class CatchUpTest {
     }
 
     @Test
+    void writersWithAcksOneDoNotWaitForAReturningFollower() {
+        acks = 1;
+        it.lead(1, 1, 2);
+        fallBehind();
+        assertThat(writeAndCopy(4)).isEqualTo(40);
+    }
+
+    @Test
     void writersDoNotWaitForAReassignment() {
+        heldMs = 0;
         it.adding.add(3);
         it.lead(1, 1, 2);
         fallBehind();
@@ -63,7 +79,7 @@ class CatchUpTest {
         it.adding.add(3);
         it.lead(1, 1, 2);
         for (int i = 0; i < 500; i++)
-            new TestWrite(it.partition, 1, BATCH_BYTES).admit(it);
+            new TestWrite(it.partition, ProduceRequest.ALL, BATCH_BYTES).admit(it);
 
         for (int i = 0; i < 25 * BATCHES_PER_SECOND; i++) {
             it.followerFetches(2, copied + 10, 1);

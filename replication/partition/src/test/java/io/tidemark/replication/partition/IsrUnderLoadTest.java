@@ -2,18 +2,19 @@ package io.tidemark.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
-import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the ISR keeps followers that are busy, and loses those that are slow. */
 class IsrUnderLoadTest {
     private static final int MIB = 1 << 20;
 
-    private final OneReplica it = new OneReplica();
+    private final OneReplica it = new OneReplica(LogConfig.DEFAULT, 2, 1_000);
 
     private void sweep() {
         it.run(() -> it.partition.checkLag(false));
@@ -157,7 +158,7 @@ class IsrUnderLoadTest {
     @Test
     void leaderWithoutControllersDoesNotFailWritesWhileItsFollowersAreBusy() {
         it.lead(1, 1, 2);
-        it.isSessionExpired = true;
+        it.loseControllers();
         TestWrite write = new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
         it.run(() -> it.partition.sentToFollower(2, 0, MIB, MIB, MIB));
         it.passMs(2_400);
@@ -170,7 +171,7 @@ class IsrUnderLoadTest {
     void followerHasTimeForABlockedWriteUnderOverload() {
         it.lead(1, 1, 2, 3);
         for (int i = 0; i < 10; i++)
-            new TestWrite(it.partition, 1, 1_000_000).admit(it);
+            new TestWrite(it.partition, ProduceRequest.ALL, 1_000_000).admit(it);
         it.followerFetches(2, it.log.logEndOffset(), 1);
         it.run(() -> it.partition.sentToFollower(3, 0, MIB, MIB, MIB));
         assertBroker3LeavesAfter(8_000, () -> {});
@@ -255,32 +256,23 @@ class IsrUnderLoadTest {
 
     @Test
     void noFollowerIsSlowOnAStarvedMachine() {
-        saturateFor15Seconds(10, MIB, ms -> {
-            for (int half = 0; half < 2; half++) {
-                it.shard.pause();
-                it.passMs(ms / 2);
-                it.shard.resume();
-                it.passMs(0);
-            }
-        });
+        it.allowanceMs = Allowance.MAX_MS;
+        saturateFor15Seconds(10, MIB);
         assertThat(it.proposed).isEmpty();
     }
 
-    private void saturateFor15Seconds(int msOfBroker2, int fetchBytesOfBroker3) {
-        saturateFor15Seconds(msOfBroker2, fetchBytesOfBroker3, it::passMs);
-    }
 
     /** Broker 3 takes 400 ms for each batch. */
-    private void saturateFor15Seconds(int msOfBroker2, int fetchBytesOfBroker3, LongConsumer waitForBroker3) {
+    private void saturateFor15Seconds(int msOfBroker2, int fetchBytesOfBroker3) {
         it.lead(1, 1, 2, 3);
         for (int i = 0; i < 100; i++)
-            new TestWrite(it.partition, 1, 1_000_000).admit(it);
+            new TestWrite(it.partition, ProduceRequest.ALL, 1_000_000).admit(it);
         for (int offset = 1; offset <= 15_000 / 400; offset++) {
             it.run(() -> it.partition.sentToFollower(2, 0, MIB, MIB, MIB));
             it.run(() -> it.partition.sentToFollower(3, 0, MIB, MIB, fetchBytesOfBroker3));
             it.passMs(msOfBroker2);
             it.followerFetches(2, it.log.logEndOffset(), 1);
-            waitForBroker3.accept(400 - msOfBroker2);
+            it.passMs(400 - msOfBroker2);
             it.followerFetches(3, offset, 1);
             sweep();
         }

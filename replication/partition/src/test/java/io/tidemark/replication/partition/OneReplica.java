@@ -114,6 +114,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     public final Set<Integer> alive = new HashSet<>(Set.of(SELF, 2, 3));
     final LogConfig config;
     final int minInsync;
+    private final int maxWaitingProduces;
     private final List<Path> paths;
     private final BiFunction<OneReplica, ReplicaContext, ReplicaContext> extension;
     public SimulatedProcess process;
@@ -137,6 +138,16 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     /** @param extension adds to the context of the replica */
     public OneReplica(LogConfig config, int minInsync, List<Path> paths,
             BiFunction<OneReplica, ReplicaContext, ReplicaContext> extension) {
+        this(config, minInsync, paths, extension, 4);
+    }
+
+    OneReplica(LogConfig config, int minInsync, int maxWaitingProduces) {
+        this(config, minInsync, List.of(Path.of("/data")), (_, context) -> context, maxWaitingProduces);
+    }
+
+    private OneReplica(LogConfig config, int minInsync, List<Path> paths,
+            BiFunction<OneReplica, ReplicaContext, ReplicaContext> extension, int maxWaitingProduces) {
+        this.maxWaitingProduces = maxWaitingProduces;
         this.extension = extension;
         this.paths = paths;
         this.config = config;
@@ -172,7 +183,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     private ReplicaContext newContext() {
         Executor io = process.pool("io", 1, MAX_IO_TASKS - 1, 0);
-        ReplicationLimits limits = new ReplicationLimits(10_000, 500, 0, 100, 20, 4, 2, 2, 1, 1);
+        ReplicationLimits limits = new ReplicationLimits(10_000, 500, 0, 100, 20, maxWaitingProduces, 2, 2, 1, 1);
         return extension.apply(this,
                 new ReplicaContext(SELF, shard, scheduler.clock(), io, new FailingFaultHandler(),
                         this, this, this, limits, throttles)
@@ -363,6 +374,17 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     public void follow(int leader, int leaderEpoch) {
         assign(leader, leaderEpoch, 1, 2, 3);
+    }
+
+    /** Lets the controllers have been silent for longer than any session. */
+    void loseControllers() {
+        holdsLease = false;
+        answeredMs = nowMs() - REPLACED_AFTER_MS - 1;
+    }
+
+    void regainControllers() {
+        holdsLease = true;
+        answeredMs = Long.MAX_VALUE;
     }
 
     public ProduceResults produce(int acks) {

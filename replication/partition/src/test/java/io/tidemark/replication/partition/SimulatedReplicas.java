@@ -65,7 +65,7 @@ public final class SimulatedReplicas {
     }
 
     /** Opens a partition's log, and creates it if necessary. */
-    static Partition open(ReplicaContext context, LogStore store, TopicIdPartition id, int minInsync) {
+    public static Partition open(ReplicaContext context, LogStore store, TopicIdPartition id, int minInsync) {
         PartitionLog log = store.create(id.topicPartition(), id.topicId());
         return new Partition(context, id, log,
                 Objects.requireNonNull(store.directoryOf(id.topicPartition())), minInsync);
@@ -74,9 +74,13 @@ public final class SimulatedReplicas {
     /** Opens the replica of broker 1, in a cluster whose brokers are all alive and whose controllers never answer. */
     public static Partition open(SimulatedShard shard, Clock clock, Executor io, FaultHandler faults,
             FetchSchedule schedule, LogStore store, TopicIdPartition id, int minInsync) {
-        return open(
-                new ReplicaContext(1, shard, clock, io, faults, (_, _) -> {}, ALL_ALIVE, schedule,
-                        ReplicationLimits.DEFAULT, new ReplicationThrottles(clock, 1, 1)),
-                store, id, minInsync);
+        return open(context(shard, clock, io, faults, schedule), store, id, minInsync);
+    }
+
+    /** Returns the context of such replicas. */
+    public static ReplicaContext context(SimulatedShard shard, Clock clock, Executor io, FaultHandler faults,
+            FetchSchedule schedule) {
+        return new ReplicaContext(1, shard, clock, io, faults, (_, _) -> {}, ALL_ALIVE, schedule,
+                ReplicationLimits.DEFAULT, new ReplicationThrottles(clock, 1, 1));
     }
 }

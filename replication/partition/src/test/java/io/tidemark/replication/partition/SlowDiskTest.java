@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.replication.flow.WaitCause;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
-import io.tidemark.replication.replica.DiskShare;
+import io.tidemark.replication.replica.DiskTurns;
 import io.tidemark.replication.request.LeaderResponse;
 import io.tidemark.replication.request.ProduceRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -32,12 +34,6 @@ class SlowDiskTest implements DirectoryWrites {
     private double bytesPerMs = Double.POSITIVE_INFINITY;
     private boolean isBlocked;
     private boolean isUnderHeavyLoad;
-    private boolean areShardsResponsive;
-
-    @Override
-    public void keepShardsResponsive(long nowMs) {
-        areShardsResponsive = true;
-    }
 
     @Override
     public boolean isUnderHeavyLoad() {
@@ -70,27 +66,22 @@ class SlowDiskTest implements DirectoryWrites {
         listeners.forEach(it::run);
     }
 
-    @Test
-    void onlyABatchThatARetryWouldDuplicateKeepsTheShardsFromBlocking() {
-        it.produce(ProduceRequest.ALL);
-        assertThat(areShardsResponsive).isFalse();
-
-        TestWrite write = new TestWrite(it.partition, ProduceRequest.ALL, 100);
-        write.results.isDuplicatedByRetry = true;
+    @ParameterizedTest
+    @ValueSource(ints = {1, ProduceRequest.ALL})
+    void writeThatTheDiskDoesNotTakeInTimeIsDroppedAndCountedUnderItsCause(int acks) {
+        bytesPerMs = 0;
+        TestWrite write = new TestWrite(it.partition, acks, BATCH_BYTES);
+        write.deadlineMs = it.nowMs() + 1_000;
         write.admit(it);
-        assertThat(areShardsResponsive).isTrue();
+        it.passMs(1_100);
+        assertThat(write.isDropped).isTrue();
+        assertThat(it.call(it.partition::backpressure).heldMsByCause()).isEqualTo(Map.of(WaitCause.DISK, 1_000L));
     }
 
-    @Test
-    void impatientWriterKeepsTheDisksRateToo() {
-        bytesPerMs = 1_000;
-        for (int i = 0; i < 14; i++) {
-            TestWrite write = new TestWrite(it.partition, 1, BATCH_BYTES);
-            write.deadlineMs = 0;
-            write.admit(it);
-        }
-        it.passMs(2_000);
-        assertThat(it.log.logEndOffset()).isBetween(10L, 11L);
+    private TestWrite writeOf(String writer, Partition partition, int acks, int bytes) {
+        TestWrite write = new TestWrite(partition, acks, bytes);
+        write.writer = writer;
+        return write.admit(it);
     }
 
     @ParameterizedTest
@@ -100,34 +91,27 @@ class SlowDiskTest implements DirectoryWrites {
         for (int i = 0; i < 14; i++)
             new TestWrite(it.partition, acks, BATCH_BYTES).admit(it);
         it.passMs(2_000);
-        assertThat(it.log.logEndOffset()).isBetween(10L, 11L);
-        assertThat(new TestWrite(it.openAnother(1), acks, 100).admit(it).hasProceeded).isTrue();
+        assertThat(it.log.logEndOffset()).isBetween(11L, 12L);
+        assertThat(writeOf("shop", it.partition, acks, 100).hasProceeded).isTrue();
 
         bytesPerMs = Double.POSITIVE_INFINITY;
-        it.passMs(DiskShare.MAX_DELAY_MS);
-        assertThat(it.log.logEndOffset()).isEqualTo(14);
+        it.passMs(DiskTurns.MAX_DELAY_MS);
+        assertThat(it.log.logEndOffset()).isEqualTo(14 + 1);
     }
 
     @Test
-    void waitingPartitionsOfATopicDivideOneRateUntilTheOthersHaveFinished() {
+    void connectionsGetEqualRatesHoweverManyPartitionsTheyWriteTo() {
         bytesPerMs = 1_000;
-        List<Partition> wide = IntStream.range(0, 10)
-                .mapToObj(each -> it.open(new TopicIdPartition(new Uuid(7, 7), each, "wide"))).toList();
+        List<Partition> wide = IntStream.range(0, 40)
+                .mapToObj(each -> it.open(new TopicIdPartition(new Uuid(7, each), 0, "wide" + each))).toList();
         for (Partition each : wide) {
             it.run(() -> each.assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1), BrokerIds.of(1))));
-            for (int i = 0; i < 4; i++)
-                new TestWrite(each, 1, BATCH_BYTES).admit(it);
-        }
-        for (int i = 0; i < 40; i++) {
-            new TestWrite(wide.getFirst(), 1, BATCH_BYTES).admit(it);
-            new TestWrite(it.partition, 1, BATCH_BYTES).admit(it);
+            writeOf("wide", each, 1, BATCH_BYTES);
+            writeOf("narrow", it.partition, 1, BATCH_BYTES);
         }
         it.passMs(4_000);
-        assertThat(it.log.logEndOffset()).isBetween(20L, 21L);
-        assertThat(wide).allSatisfy(each -> assertThat(each.log().logEndOffset()).isBetween(2L, 3L));
-
-        it.passMs(14_000);
-        assertThat(wide.getFirst().log().logEndOffset()).isEqualTo(44);
+        assertThat(it.log.logEndOffset()).isBetween(21L, 22L);
+        assertThat(wide.stream().mapToLong(each -> each.log().logEndOffset()).sum()).isBetween(21L, 22L);
     }
 
     @ParameterizedTest
@@ -137,41 +121,49 @@ class SlowDiskTest implements DirectoryWrites {
         OneReplica broker = new OneReplica(LogConfig.DEFAULT, minInsync);
         broker.store.directories().getFirst().paceBy(this);
         bytesPerMs = 1_000;
-        Partition other = broker.openAnother(1);
+        Partition other = broker.open(new TopicIdPartition(new Uuid(7, 7), 0, "other"));
         PartitionRegistration following = new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2, 3),
                 isInSync ? BrokerIds.of(1, 2) : BrokerIds.of(2));
         broker.run(() -> List.of(broker.partition, other).forEach(each -> each.assign(following)));
 
         ReplicaFetching copying = broker.partition.fetching();
         broker.run(() -> copying.fetched(Objects.requireNonNull(copying.nextFetch()),
-                new LeaderResponse(Errors.NONE, 1, 0, null, Batches.of(0, new byte[BATCH_BYTES]))));
+                new LeaderResponse(Errors.NONE, 1, 0, null, Batches.of(0, new byte[3 * BATCH_BYTES]))));
 
         assertThat(broker.call(copying::throttledMs)).isPositive();
         assertThat(broker.call(other.fetching()::throttledMs) > 0).isEqualTo(isDelayedByTheOther);
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, 1", "40, 20"})
-    void waitingFollowersOfManyTopicsDivideAFewRates(int topics, int slowdown) {
+    @Test
+    void followersOfATopicShareTwiceAClientsRate() {
         bytesPerMs = 1_000;
-        List<ReplicaFetching> followers = IntStream.range(0, topics).mapToObj(this::followTopic).toList();
+        List<ReplicaFetching> followers = IntStream.range(0, 10).mapToObj(this::followPartition).toList();
         for (ReplicaFetching each : followers) {
             it.run(() -> each.fetched(Objects.requireNonNull(each.nextFetch()),
                     new LeaderResponse(Errors.NONE, 1, 0, null, Batches.of(0, new byte[BATCH_BYTES]))));
         }
-
-        int waitedMs = 0;
-        for (; it
-                .call(() -> followers.stream().mapToLong(ReplicaFetching::throttledMs).sum()) > 0; waitedMs++)
-            it.passMs(1);
-        assertThat(waitedMs).isBetween(33 * slowdown, 37 * slowdown);
+        it.passMs(700);
+        assertThat(followers).allMatch(each -> it.call(each::throttledMs) > 0);
+        it.passMs(50);
+        assertThat(followers).allMatch(each -> it.call(each::throttledMs) == 0);
     }
 
-    private ReplicaFetching followTopic(int number) {
-        Partition replica = it.open(new TopicIdPartition(new Uuid(7, number), 0, "topic" + number));
-        it.run(() -> replica
-                .assign(new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2), BrokerIds.of(1, 2))));
+    private ReplicaFetching followPartition(int number) {
+        Partition replica = it.open(new TopicIdPartition(new Uuid(7, 7), number, "wide"));
+        it.run(() -> replica.assign(new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2), BrokerIds.of(1, 2))));
         return replica.fetching();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, ProduceRequest.ALL})
+    void incompleteWriteIsAnsweredAtItsTimeout(int acks) {
+        isBlocked = true;
+        ProduceResults write = it.produce(acks);
+        it.passMs(1_000);
+        assertThat(write.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
+        unblock();
+        assertThat(write.results).hasSize(1);
+        assertThat(write.recordsDone).isOne();
     }
 
     @Test
@@ -181,7 +173,7 @@ class SlowDiskTest implements DirectoryWrites {
         it.passMs(20_000);
         assertThat(write.hasProceeded).isFalse();
         it.follow(2, 2);
-        it.passMs(DiskShare.MAX_DELAY_MS);
+        it.passMs(DiskTurns.MAX_DELAY_MS);
         assertThat(write.results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 

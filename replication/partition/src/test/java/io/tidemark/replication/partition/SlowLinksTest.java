@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.flow.SimulatedWrite;
 import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceRequest;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SlowLinksTest {
     private static final int MIB = 1 << 20;
 
-    private final OneReplica it = new OneReplica();
+    private final OneReplica it = new OneReplica(LogConfig.DEFAULT, 2, 1_000);
 
     private void sendTo(int broker, int bytes) {
         it.run(() -> it.partition.sentToFollower(broker, 0, bytes, bytes, MIB));
@@ -30,7 +31,7 @@ class SlowLinksTest {
     private void flood(int megabytes) {
         for (int i = 0; i < megabytes; i++)
             it.run(() -> it.partition
-                    .admit(new SimulatedWrite(it.partition, request(1, 1_000_000), () -> false)));
+                    .admit(new SimulatedWrite(it.partition, request(ProduceRequest.ALL, 1_000_000), () -> false)));
     }
 
     private void sweep() {
@@ -114,7 +115,7 @@ class SlowLinksTest {
     }
 
     @Test
-    void writersWithAcksOneWaitForFollowersThatCopyOtherPartitions() {
+    void writersWaitForFollowersThatCopyOtherPartitions() {
         it.lead(1, 1, 2);
         Partition other = it.openAnother(1);
         flood(10);

@@ -7,7 +7,6 @@ import io.tidemark.broker.net.RawClient;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -45,8 +44,8 @@ class StaleLeaderTest {
     @BeforeEach
     void start() throws Exception {
         broker = new TestBroker(root);
-        Uuid id = broker.topic("t", 2);
-        doubted = new TopicIdPartition(id, 1, "t");
+        broker.topicOn("idle", TestBroker.SELF, TestBroker.OTHER);
+        doubted = new TopicIdPartition(broker.topicOn("t", TestBroker.SELF, TestBroker.OTHER), 0, "t");
         broker.setLeaderStale(doubted, true);
     }
 
@@ -56,58 +55,56 @@ class StaleLeaderTest {
     }
 
     @Test
-    void metadataReturnsNoLeader() throws Exception {
+    void metadataNamesTheLikelySuccessorToEveryClient() throws Exception {
         for (int version = 4; version <= 13; version++) {
-            MetadataResponseData response = broker.sendAndReceive(ApiKeys.METADATA, version,
-                    new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName("t"))));
-            List<MetadataResponsePartition> partitions = response.topics().find("t").partitions();
-            assertThat(partitions.get(0).leaderId()).isEqualTo(TestBroker.SELF);
-            assertThat(partitions.get(0).errorCode()).isEqualTo(Errors.NONE.code());
-            assertThat(partitions.get(1).leaderId()).isEqualTo(-1);
-            assertThat(partitions.get(1).errorCode()).isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
+            MetadataResponsePartition partition = partitionOf("t", version);
+            assertThat(partition.leaderId()).isEqualTo(TestBroker.OTHER);
+            assertThat(partition.errorCode()).isEqualTo(Errors.NONE.code());
         }
+    }
+
+    private MetadataResponsePartition partitionOf(String topic, int version) throws Exception {
+        MetadataResponseData response = broker.sendAndReceive(ApiKeys.METADATA, version,
+                new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(topic))));
+        return response.topics().find(topic).partitions().getFirst();
     }
 
     @Test
-    void olderClientThatKeepsAskingIsReferredToAFollower() throws Exception {
-        Uuid id = broker.topicOn("replicated", TestBroker.SELF, TestBroker.OTHER);
-        broker.setLeaderStale(new TopicIdPartition(id, 0, "replicated"), true);
-        assertThat(leadersOnOneConnection(4)).containsExactly(-1, -1, -1, TestBroker.OTHER, -1);
-        assertThat(leadersOnOneConnection(13)).containsOnly(-1);
+    void clientsOfOtherPartitionsAreSentAwayTooOnceTheLeaseHasEnded() throws Exception {
+        assertThat(partitionOf("idle", 12).leaderId()).isEqualTo(TestBroker.SELF);
+        broker.expireSession();
+        assertThat(partitionOf("idle", 12).leaderId()).isEqualTo(TestBroker.OTHER);
     }
 
-    private List<Integer> leadersOnOneConnection(int version) throws Exception {
-        List<Integer> leaders = new ArrayList<>();
+    @Test
+    void brokerThatWasPausedFindsOutWhoLeadsBeforeItAnswers() throws Exception {
+        broker.setLeaderStale(doubted, false);
+        broker.expireSession();
         try (RawClient client = broker.connect()) {
-            for (int i = 0; i <= LeaderReferrals.RESPONSES_PER_REFERRAL; i++) {
-                client.send(
-                        broker.frame(ApiKeys.METADATA, version, new MetadataRequestData().setTopics(null)));
-                MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, version);
-                leaders.add(response.topics().find("replicated").partitions().getFirst().leaderId());
-            }
+            client.send(broker.frame(ApiKeys.METADATA, 12, new MetadataRequestData().setTopics(null)));
+            // The only shard has handled the first request by the time that it answers this one.
+            brokers(List.of());
+            broker.reassign(doubted.topicId(), List.of(TestBroker.OTHER, TestBroker.SELF));
+            MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, 12);
+            assertThat(response.topics().find("t").partitions().getFirst().leaderId()).isEqualTo(TestBroker.OTHER);
         }
-        return leaders;
     }
 
     @Test
     void metadataOmitsTheStaleBroker() throws Exception {
+        broker.expireSession();
         assertThat(brokers(null)).containsExactly(TestBroker.OTHER);
         broker.setLeaderStale(doubted, false);
         assertThat(brokers(null)).containsExactly(TestBroker.SELF, TestBroker.OTHER);
     }
 
     @Test
-    void writersOfAnAsyncTopicStillGetTheAddressOfItsLeader() throws Exception {
+    void everyLeaderThatIsNamedHasAnAddress() throws Exception {
         Uuid clicks = broker.topic("clicks", 1);
-        ClusterImage image = broker.images.get();
-        broker.images.set(image.replay(
-                List.of(Events.asyncTopics(TestBroker.SELF, broker.images.ownBrokerEpoch(), List.of(clicks))),
-                image.endOffset() + 1).after());
+        broker.expireSession();
         assertThat(brokers(null)).contains(TestBroker.SELF);
-        assertThat(brokers(List.of(new MetadataRequestTopic().setName("clicks")))).contains(TestBroker.SELF);
         assertThat(brokers(List.of(new MetadataRequestTopic().setTopicId(clicks)))).contains(TestBroker.SELF);
-        assertThat(brokers(List.of(new MetadataRequestTopic().setName("t"))))
-                .containsExactly(TestBroker.OTHER);
+        assertThat(brokers(List.of(new MetadataRequestTopic().setName("t")))).containsExactly(TestBroker.OTHER);
     }
 
     @ParameterizedTest
@@ -116,6 +113,7 @@ class StaleLeaderTest {
     void onlyTransactionalLibrdkafkaKeepsStaleAndFencedBrokers(String software,
             @Nullable String transactionalId,
             int version, boolean keeps) throws Exception {
+        broker.expireSession();
         try (RawClient client = producer(software, transactionalId)) {
             assertThat(metadata(client, version).brokers().find(TestBroker.SELF) != null).isEqualTo(keeps);
             ClusterImage image = broker.images.get();
@@ -125,18 +123,6 @@ class StaleLeaderTest {
             MetadataResponseData response = metadata(client, version);
             assertThat(response.brokers().find(TestBroker.OTHER) != null).isEqualTo(keeps);
             assertThat(response.controllerId()).isEqualTo(TestBroker.SELF);
-        }
-    }
-
-    @Test
-    void clientThatKeepsTheStaleBrokerIsReferredToAFollower() throws Exception {
-        Uuid id = broker.topicOn("replicated", TestBroker.SELF, TestBroker.OTHER);
-        broker.setLeaderStale(new TopicIdPartition(id, 0, "replicated"), true);
-        try (RawClient client = producer("librdkafka", "tx")) {
-            for (int i = 1; i < LeaderReferrals.RESPONSES_PER_REFERRAL; i++)
-                metadata(client, 13);
-            assertThat(metadata(client, 13).topics().find("replicated").partitions().getFirst().leaderId())
-                    .isEqualTo(TestBroker.OTHER);
         }
     }
 
@@ -174,9 +160,8 @@ class StaleLeaderTest {
                 ApiKeys.DESCRIBE_TOPIC_PARTITIONS, 0,
                 new DescribeTopicPartitionsRequestData().setTopics(List.of(new TopicRequest().setName("t"))));
         List<DescribeTopicPartitionsResponsePartition> partitions = response.topics().find("t").partitions();
-        assertThat(partitions.get(0).leaderId()).isEqualTo(TestBroker.SELF);
-        assertThat(partitions.get(1).leaderId()).isEqualTo(-1);
-        assertThat(partitions.get(1).errorCode()).isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
+        assertThat(partitions.getFirst().leaderId()).isEqualTo(-1);
+        assertThat(partitions.getFirst().errorCode()).isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
     }
 
     @Test
@@ -185,6 +170,6 @@ class StaleLeaderTest {
         MetadataResponseData response = broker.sendAndReceive(ApiKeys.METADATA, 12,
                 new MetadataRequestData().setTopics(null));
         assertThat(response.topics().find("t").partitions()).extracting(MetadataResponsePartition::leaderId)
-                .containsExactly(TestBroker.SELF, TestBroker.SELF);
+                .containsExactly(TestBroker.SELF);
     }
 }

@@ -23,12 +23,15 @@ import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test begins with a partition whose window is full, on a broker with memory for one write of each size. */
 class HeldBackProduceTest {
@@ -58,7 +61,7 @@ class HeldBackProduceTest {
         broker.close();
     }
 
-    /** The loader is idempotent, so its new connection may have several writes in progress. */
+    /** The loader is idempotent, so its connection may have more than a megabyte in progress. */
     private void load(int sequence) throws IOException {
         send(loader, -1, MemoryRecords.withIdempotentRecords(Compression.NONE, 1, (short) 0, sequence,
                 new SimpleRecord(T0, new byte[1_000_000])));
@@ -123,6 +126,59 @@ class HeldBackProduceTest {
             Waits.until("it is appended", () -> broker.endOf("t", 0) > WINDOW);
         }
         assertThat(heldMs()).isEqualTo(heldBeforeMs);
+    }
+
+    @Test
+    void writeWithAcksOneIsAnsweredAlthoughTheWindowIsFull() throws Exception {
+        try (RawClient client = broker.connect()) {
+            send(client, 1, 500_000);
+            assertThat(receiveOffset(client)).isEqualTo(WINDOW);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void minAcksMakesEveryWriteWaitForTheWindow(int acks) throws Exception {
+        broker.setOnTopic("t", "min.acks", "all");
+        long heldBeforeMs = heldMs();
+        try (RawClient client = broker.connect()) {
+            send(client, acks, 500_000);
+            while (heldMs() == heldBeforeMs && broker.endOf("t", 0) == WINDOW)
+                Thread.onSpinWait();
+            assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);
+            followerReaches(WINDOW);
+            Waits.until("its frame is freed before the commit",
+                    () -> broker.endOf("t", 0) == WINDOW + 1 && broker.requestBytes() == 0);
+        }
+    }
+
+    @Test
+    void minAcksOfAllBrokersDelaysTheResponseUntilTheCommit() throws Exception {
+        broker.setOnBrokers("min.acks", "all");
+        followerReaches(WINDOW);
+        try (RawClient client = broker.connect()) {
+            assertThat(errorWithin(200, client, 1)).isEqualTo(Errors.REQUEST_TIMED_OUT);
+            send(client, 1, 100);
+            followerReaches(WINDOW + 2);
+            assertThat(receiveOffset(client)).isEqualTo(WINDOW + 1);
+        }
+    }
+
+    @Test
+    void heldWriteFailsWithinItsTimeoutAndIsNotAppended() throws Exception {
+        try (RawClient client = broker.connect()) {
+            assertThat(errorWithin(200, client, -1)).isEqualTo(Errors.REQUEST_TIMED_OUT);
+        }
+        followerReaches(WINDOW);
+        assertThat(broker.endOf("t", 0)).isEqualTo(WINDOW);
+    }
+
+    private Errors errorWithin(int timeoutMs, RawClient client, int acks) throws Exception {
+        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(T0, new byte[100]));
+        client.send(broker.frame(ApiKeys.PRODUCE, BY_NAME_VERSION,
+                produce(acks, to("t", id, part(0, records))).setTimeoutMs(timeoutMs)));
+        ProduceResponseData response = broker.receive(client, ApiKeys.PRODUCE, BY_NAME_VERSION);
+        return Errors.forCode(response.responses().iterator().next().partitionResponses().getFirst().errorCode());
     }
 
     private long heldMs() throws Exception {

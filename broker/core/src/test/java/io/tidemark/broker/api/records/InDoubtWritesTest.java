@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
-import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.request.UncommittedBatch;
 import io.tidemark.sim.SimulatedScheduler;
@@ -45,7 +44,7 @@ class InDoubtWritesTest {
 
     private void add(int epoch, int timeoutMs) {
         shard.run(() -> writes.resolve(PARTITION,
-                new UncommittedBatch(epoch, SUCCESS, 0, scheduler.clock().monotonicMs() + timeoutMs), FAILURE,
+                new UncommittedBatch(epoch, SUCCESS, scheduler.clock().monotonicMs() + timeoutMs), FAILURE,
                 results::add));
     }
 
@@ -110,28 +109,6 @@ class InDoubtWritesTest {
         add(OLD_EPOCH, 30_000);
         respond(log(OLD_EPOCH - 1, 10, 50));
         respond(log(OLD_EPOCH, 20, 50));
-        assertThat(results).containsExactly(FAILURE, SUCCESS);
-    }
-
-    @Test
-    void oldProducerThatHasWaitedLongLearnsOfTheNewLeaderByAnError() {
-        ProduceListener old = new ProduceListener() {
-            @Override
-            public void answered(ProduceResult result) {
-                results.add(result);
-            }
-
-            @Override
-            public boolean isLostOnFailover() {
-                return true;
-            }
-        };
-        long nowMs = scheduler.clock().monotonicMs();
-        for (long sinceMs : List.of(nowMs, nowMs - InDoubtWrites.MAX_OLD_PRODUCER_DELAY_MS))
-            shard.run(() -> writes.resolve(PARTITION,
-                    new UncommittedBatch(OLD_EPOCH, SUCCESS, sinceMs, nowMs + 30_000), FAILURE, old));
-        assertThat(results).containsExactly(FAILURE);
-        respond(log(OLD_EPOCH, 20, 20));
         assertThat(results).containsExactly(FAILURE, SUCCESS);
     }
 

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.replication.log.Batches;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,9 +20,12 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes that reach a leader before a slow disk has created its log. */
 class NewLeaderWritesTest {
@@ -45,13 +48,14 @@ class NewLeaderWritesTest {
         broker.close();
     }
 
-    @Test
-    void writesOfAnOldClientAreAppendedInOrderWhenTheLogIsOpen() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {OLD_VERSION, NEW_VERSION})
+    void writesAreAppendedInOrderWhenTheLogIsOpen(int version) throws Exception {
         try (RawClient client = broker.connect()) {
-            sendAndAwaitArrival(client, OLD_VERSION, 1, 3);
+            sendAndAwaitArrival(client, version, 1, 3);
             broker.unblockIo();
             for (int i = 0; i < 3; i++) {
-                PartitionProduceResponse response = receive(client, OLD_VERSION);
+                PartitionProduceResponse response = receive(client, version);
                 assertThat(error(response)).isEqualTo(Errors.NONE);
                 assertThat(response.baseOffset()).isEqualTo(i);
             }
@@ -69,17 +73,20 @@ class NewLeaderWritesTest {
     }
 
     @Test
-    void writeWithoutAcksKeepsItsLeader() throws Exception {
+    void idempotentProducerIsToldToRetry() throws Exception {
         try (RawClient client = broker.connect()) {
-            sendAndAwaitArrival(client, NEW_VERSION, 0, 1);
-            assertThat(broker.images.hasAsyncWrites(slow, SystemClock.INSTANCE.monotonicMs())).isTrue();
+            MemoryRecords batch = MemoryRecords.readableRecords(Batches.idempotent(7, (short) 0, 0, T0, new byte[1]));
+            client.send(broker.frame(ApiKeys.PRODUCE, NEW_VERSION,
+                    produce(-1, to("slow", slow, part(0, batch))).setTimeoutMs(Integer.MAX_VALUE)));
+            assertThat(error(receive(client, NEW_VERSION))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         }
     }
 
     @Test
-    void newClientIsToldToRetry() throws Exception {
+    void writeIsRefusedWithinItsTimeout() throws Exception {
         try (RawClient client = broker.connect()) {
-            sendAndAwaitArrival(client, NEW_VERSION, 1, 1);
+            client.send(broker.frame(ApiKeys.PRODUCE, NEW_VERSION,
+                    produce(1, to("slow", slow, part(0, records(T0)))).setTimeoutMs(200)));
             assertThat(error(receive(client, NEW_VERSION))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         }
     }

@@ -308,17 +308,10 @@ class ProduceApiTest {
         }
     }
 
-    /** After an error, kafkajs would use the sequence of the stored batch for other records, and fail from then on. */
-    @Test
-    void committedBatchOfAnOldIdempotentProducerIsAcknowledged() throws Exception {
-        assertThat(writeTwiceAndReassign(List.of(TestBroker.OTHER, TestBroker.SELF), OLD_VERSION,
-                producer -> idempotent(producer, 0, 0)))
-                .containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER);
-    }
-
-    @Test
-    void otherIdempotentProducersRetryAtOnce() throws Exception {
-        assertThat(writeTwiceAndReassign(List.of(TestBroker.OTHER, TestBroker.SELF), BY_ID_VERSION,
+    @ParameterizedTest
+    @ValueSource(shorts = {OLD_VERSION, BY_ID_VERSION})
+    void idempotentProducersRetryAtOnce(short version) throws Exception {
+        assertThat(writeTwiceAndReassign(List.of(TestBroker.OTHER, TestBroker.SELF), version,
                 producer -> idempotent(producer, 0, 0)))
                 .containsExactly(Errors.NOT_LEADER_OR_FOLLOWER, Errors.NOT_LEADER_OR_FOLLOWER);
     }
@@ -359,70 +352,23 @@ class ProduceApiTest {
         }
     }
 
-    @Test
-    void newConnectionWithoutIdempotenceHasOneWriteInDoubt() throws Exception {
-        Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
-        broker.setOnTopic("two", "min.insync.replicas", "2");
-        try (RawClient client = broker.connect()) {
-            for (int i = 0; i < 5; i++)
-                client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
-                        produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(60_000)));
-            Waits.until("the first is appended", () -> broker.endOf("two", 0) > 0);
-            passMs(100);
-            assertThat(broker.endOf("two", 0)).isEqualTo(1);
-
-            broker.reassign(two, List.of(TestBroker.SELF));
-            Waits.until("the others follow", () -> broker.endOf("two", 0) == 5);
-        }
-    }
-
     @ParameterizedTest
-    @ValueSource(ints = {75_000, 1_000_000})
-    void heavyWriterWithoutIdempotenceHasOneBatchInDoubtIfReplicationIsSlow(int batchBytes) throws Exception {
+    @ValueSource(ints = {1, -1})
+    void writerWithoutIdempotenceHasAMegabyteInDoubt(int acks) throws Exception {
         Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
         broker.setOnTopic("two", "min.insync.replicas", "2");
+        broker.setOnTopic("two", "min.acks", acks == 1 ? "all" : "0");
         try (RawClient client = broker.connect()) {
-            // After a slow response, the connection may have two writes, and they are not overdue soon.
-            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
-                    produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(300)));
-            client.receive();
-            for (int bytes : List.of(batchBytes, 50_000)) {
-                MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE,
-                        new SimpleRecord(T0, new byte[bytes]));
-                client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
-                        produce(-1, to("two", two, part(0, batch))).setTimeoutMs(60_000)));
-            }
-            Waits.until("the first is appended", () -> broker.endOf("two", 0) > 1);
-            passMs(100);
-            assertThat(broker.endOf("two", 0)).isEqualTo(2);
-            Waits.until("the second takes no memory", () -> broker.requestBytes() == 0);
-
-            broker.reassign(two, List.of(TestBroker.SELF));
-            for (int i = 1; i <= 2; i++)
-                assertThat(only(broker.receive(client, ApiKeys.PRODUCE, BY_ID_VERSION)).baseOffset())
-                        .isEqualTo(i);
-        }
-    }
-
-    @Test
-    void writerWithoutIdempotenceIsNotReadWhileAWriteIsOverdue() throws Exception {
-        Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
-        broker.setOnTopic("two", "min.insync.replicas", "2");
-        byte[] stalled = broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
-                produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(60_000));
-        write(broker, BY_ID_VERSION, "t", id, 0, records(T0));
-        try (RawClient client = broker.connect()) {
-            long startMs = SystemClock.INSTANCE.monotonicMs();
-            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
-                    produce(-1, to("t", id, part(0, records(T0))))));
-            client.receive();
-            long usualMs = SystemClock.INSTANCE.monotonicMs() - startMs;
-            client.send(stalled);
+            IntFunction<byte[]> write = bytes -> broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
+                    produce(acks, to("two", two, part(0,
+                            MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(T0, new byte[bytes])))))
+                            .setTimeoutMs(60_000));
+            client.send(write.apply(1_000_000));
             Waits.until("the first is appended", () -> broker.endOf("two", 0) == 1);
-            passMs(2 * usualMs + 30);
-            client.send(stalled);
+            client.send(write.apply(50_000));
             passMs(100);
             assertThat(broker.endOf("two", 0)).isEqualTo(1);
+            Waits.until("the second takes no memory", () -> broker.requestBytes() == 0);
 
             broker.reassign(two, List.of(TestBroker.SELF));
             for (int i = 0; i < 2; i++)

@@ -13,10 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
-import io.tidemark.broker.net.Waits;
-import io.tidemark.common.metadata.record.UuidValue;
-import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.common.port.SystemClock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -68,20 +64,6 @@ class StuckBrokerTest {
     }
 
     @Test
-    void writerWhoseFirstWriteCameTooLateToKeepItsTopicIsSentAway() throws Exception {
-        Uuid late = broker.topicOn("late", TestBroker.SELF, TestBroker.OTHER);
-        broker.blockShard();
-        try (RawClient client = broker.connect()) {
-            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
-                    produce(1, to("late", late, part(0, records(T0))))));
-            Waits.until("it is read",
-                    () -> broker.images.asyncTopics(SystemClock.INSTANCE.monotonicMs()).getIdsCount() == 1);
-            broker.evictAfterLossOf(late);
-            assertThat(client.isClosed()).isTrue();
-        }
-    }
-
-    @Test
     void writesToTheKeptPartitionWaitInTheirOrder() throws Exception {
         broker.blockShard();
         try (RawClient client = broker.connect()) {
@@ -98,23 +80,6 @@ class StuckBrokerTest {
                         .isEqualTo(i);
             }
         }
-    }
-
-    @Test
-    void firstWriteWithoutAcksMakesItsTopicAsyncBeforeItReachesTheShard() throws Exception {
-        Uuid replicated = broker.topicOn("replicated", TestBroker.SELF, TestBroker.OTHER);
-        broker.blockShard();
-        try (RawClient client = broker.connect()) {
-            client.send(broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION, produce(0,
-                    to("t", id, part(LOST, records(T0)), part(KEPT, records(T0))),
-                    to("replicated", replicated, part(0, records(T0))))));
-            Waits.until("a topic counts", () -> !asyncTopics().isEmpty());
-        }
-        assertThat(asyncTopics()).containsExactly(UuidValues.of(replicated));
-    }
-
-    private List<UuidValue> asyncTopics() {
-        return broker.images.asyncTopics(SystemClock.INSTANCE.monotonicMs()).getIdsList();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.tidemark.common.port.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.DirtyLimits;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
@@ -39,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class PacedDiskTest {
     private static final int MIB = 1 << 20;
-    private static final WriteLimits LIMITS = new WriteLimits(16 * MIB, false, 20, 2 * MIB, 1);
+    private static final WriteLimits LIMITS = new WriteLimits(16 * MIB, false, 20, 2 * MIB, 1, true);
     private static final FaultHandler FAULTS = (message, cause) -> {
         throw new AssertionError(message, cause);
     };
@@ -168,58 +167,16 @@ class PacedDiskTest {
     }
 
     @Test
-    void shardOfASingleDirectoryBlocksUnlessItIsToStayResponsive() throws Exception {
-        disk = new PacedDisk(new FreezingDisk(), List.of(frozen), shards.all(), LIMITS, SystemClock.INSTANCE,
+    void shardBlocksUnlessWritesAreQueued() throws Exception {
+        disk = new PacedDisk(new FreezingDisk(), List.of(frozen), shards.all(),
+ new WriteLimits(16 * MIB, false, 20, 2 * MIB, 1, false), SystemClock.INSTANCE,
                 FAULTS);
         DirectoryWrites only = disk.writesTo(frozen);
-        only.keepShardsResponsive(SystemClock.INSTANCE.monotonicMs() - 2 * PacedDirectory.RESPONSIVE_MS);
         assertThat(onShard(only::isQueued).get()).isFalse();
         Future<Path> appending = onShard(() -> append(segment, new byte[1]));
         assertWaits(appending);
         thawed.complete(null);
         assertThat(appending.get()).hasSize(1);
-    }
-
-    @Test
-    void writesToASingleDirectoryKeepTheirOrderWhenTheirQueueIsNoLongerNeeded() throws Exception {
-        AtomicLong nowMs = new AtomicLong();
-        disk = new PacedDisk(new FreezingDisk(), List.of(frozen), shards.all(), LIMITS, clockAt(nowMs),
-                FAULTS);
-        DirectoryWrites only = disk.writesTo(frozen);
-        try (DiskFile file = onShard(() -> disk.open(segment, Disk.Mode.APPEND)).get()) {
-            only.keepShardsResponsive(nowMs.get());
-            appendOnShard(file, (byte) 1);
-            nowMs.addAndGet(2 * PacedDirectory.RESPONSIVE_MS);
-            appendOnShard(file, (byte) 2);
-            assertThat(onShard(() -> only.isBlocked() && file.hasIncompleteWrites()).get()).isTrue();
-
-            thawAndAwait(only);
-            assertThat(onShard(only::isQueued).get()).isFalse();
-            appendOnShard(file, (byte) 3);
-            assertThat(file.hasIncompleteWrites()).isFalse();
-            assertThat(segment).hasBinaryContent(new byte[] {1, 2, 3});
-        }
-    }
-
-    private void appendOnShard(DiskFile file, byte value) throws Exception {
-        onShard(() -> {
-            file.append(ByteBuffer.wrap(new byte[] {value}));
-            return file;
-        }).get();
-    }
-
-    private static Clock clockAt(AtomicLong nowMs) {
-        return new Clock() {
-            @Override
-            public long wallMs() {
-                return nowMs.get();
-            }
-
-            @Override
-            public long monotonicNanos() {
-                return TimeUnit.MILLISECONDS.toNanos(nowMs.get());
-            }
-        };
     }
 
     @Test
@@ -287,7 +244,7 @@ class PacedDiskTest {
     @Test
     void burstBeyondTheShareIsNeitherSlowedDownNorStalledWhileTheSystemHasRoom() throws Exception {
         disk = new PacedDisk(new FreezingDisk(), List.of(healthy), shards.all(),
-                new WriteLimits(16 * MIB, true, 20, 2 * MIB, 1), SystemClock.INSTANCE, FAULTS);
+                new WriteLimits(16 * MIB, true, 20, 2 * MIB, 1, true), SystemClock.INSTANCE, FAULTS);
         DirectoryWrites paced = disk.writesTo(healthy);
         append(healthy.resolve("0.log"), new byte[40 * MIB]);
         while (paced.bytesPerMs() != Double.POSITIVE_INFINITY && !Thread.interrupted())
@@ -300,12 +257,13 @@ class PacedDiskTest {
         assertThat(paced.bytesPerMs()).isFinite().isPositive();
         append(healthy.resolve("0.log"), new byte[4 * MIB]);
         assertThat(paced.bytesPerMs()).isZero();
+        assertThat(paced.dirtyBytes()).isGreaterThanOrEqualTo(paced.dirtyLimitBytes());
     }
 
     @Test
     void onlyADerivedLimitAllowsBorrowing() {
-        assertThat(WriteLimits.of(-1, 1, 1, 1).mayBorrow()).isTrue();
-        assertThat(WriteLimits.of(64 * MIB, 1, 1, 1).mayBorrow()).isFalse();
+        assertThat(WriteLimits.of(-1, 1, 1, 1, false).mayBorrow()).isTrue();
+        assertThat(WriteLimits.of(64 * MIB, 1, 1, 1, false).mayBorrow()).isFalse();
     }
 
     @Test

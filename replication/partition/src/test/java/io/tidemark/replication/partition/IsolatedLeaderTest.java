@@ -11,12 +11,14 @@ import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A leader that is partitioned from the cluster but not from its clients fails their requests, and acknowledges
  * nothing.
  */
-class StaleLeaderCheckTest {
+class IsolatedLeaderTest {
     private static final int ALL = ProduceRequest.ALL;
 
     private final OneReplica it = new OneReplica();
@@ -27,23 +29,32 @@ class StaleLeaderCheckTest {
         ProduceResults produceResults = produce();
         it.passMs(900);
         assertThat(produceResults.isWaiting()).isTrue();
-        it.isSessionExpired = true;
+        it.loseControllers();
         it.passMs(100);
         assertThat(produceResults.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(it.isLeaderStale).isTrue();
     }
 
     @Test
-    void leaderIsNotStaleWhileTheControllersWaitForIt() {
+    void leaderIsNotStaleUntilItsFailoverDelayIsOver() {
         it.lead(1, 1, 2, 3);
-        it.survivesShortOutage = true;
-        it.isSessionExpired = true;
+        it.failoverDelayMs = 3_200;
+        it.loseControllers();
         ProduceResults results = produce();
         it.passMs(3_000);
         assertThat(it.isLeaderStale).isFalse();
-        it.survivesShortOutage = false;
         it.passMs(500);
         assertThat(results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void slowProposalMakesNoLeaderStaleThatHoldsItsLease() {
+        it.lead(1, 1, 2, 3);
+        ProduceResults results = produce();
+        it.passMs(10 * OneReplica.REPLACED_AFTER_MS);
+        assertThat(it.proposed).hasSize(1);
+        assertThat(it.isLeaderStale).isFalse();
+        assertThat(results.isWaiting()).isTrue();
     }
 
     @Test
@@ -58,6 +69,7 @@ class StaleLeaderCheckTest {
 
     private void requireFailureAfterASession(Outcome<CommittedIsr> ofEachTry) {
         it.lead(1, 1, 2, 3);
+        it.holdsLease = false;
         ProduceResults produceResults = produce();
         for (int i = 0; i < 19; i++) {
             it.passMs(100);
@@ -84,20 +96,9 @@ class StaleLeaderCheckTest {
         assertThat(results.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
     }
 
-    @Test
-    void idempotentBatchOfAnOldProducerKeepsWaiting() {
-        it.lead(1, 1, 2, 3);
-        it.isSessionExpired = true;
-        ProduceResults results = produce();
-        results.isLostOnFailover = true;
-        it.passMs(29_900);
-        assertThat(it.isLeaderStale).isTrue();
-        assertThat(results.isWaiting()).isTrue();
-    }
-
     private ProduceResults isolateWithoutIdempotence() {
         it.lead(1, 1, 2, 3);
-        it.isSessionExpired = true;
+        it.loseControllers();
         ProduceResults results = produce();
         results.isDuplicatedByRetry = true;
         it.passMs(29_900);
@@ -106,19 +107,33 @@ class StaleLeaderCheckTest {
         return results;
     }
 
-    @Test
-    void laterProduceIsRefusedBeforeTheAppend() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, ALL})
+    void laterProduceIsRefusedBeforeTheAppend(int acks) {
         isolate();
         long end = it.log.logEndOffset();
-        ProduceResults later = it.produce(ALL);
+        ProduceResults later = it.produce(acks);
         assertThat(later.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(it.log.logEndOffset()).isEqualTo(end);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, ALL})
+    void anyWriterIsSentAwayAfterTheSameTime(int acks) {
+        it.lead(1, 1, 2, 3);
+        it.loseControllers();
+        it.produce(acks);
+        it.passMs(499);
+        it.produce(acks);
+        assertThat(it.isLeaderStale).isFalse();
+        it.passMs(1);
+        assertThat(it.produce(acks).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test
     void leaderIsNotStaleWhileAllFollowersFetch() {
         it.lead(1, 1, 2, 3);
-        it.isSessionExpired = true;
+        it.loseControllers();
         ProduceResults produceResults = it.produce(ALL);
         for (int i = 0; i < 40; i++) {
             it.passMs(100);
@@ -145,7 +160,7 @@ class StaleLeaderCheckTest {
     @Test
     void leaderIsNotStaleOnceTheControllersRespond() {
         isolate();
-        it.isSessionExpired = false;
+        it.regainControllers();
         it.run(() -> it.partition.checkLag(false));
         assertThat(it.isLeaderStale).isFalse();
         assertThat(it.produce(ALL).isWaiting()).isTrue();
@@ -179,7 +194,7 @@ class StaleLeaderCheckTest {
     /** Appends a record and isolates the broker until the pending request fails. */
     private void isolate() {
         it.lead(1, 1, 2, 3);
-        it.isSessionExpired = true;
+        it.loseControllers();
         ProduceResults produceResults = it.produce(ALL);
         it.passMs(600);
         assertThat(produceResults.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);

@@ -209,7 +209,7 @@ public final class WriteGate {
      */
     private @Nullable IncomingWrite findNext(boolean isBorrowing) {
         WaitCause cause = WaitCause.DISK;
-        long retryMs = DiskTurns.MAX_DELAY_MS;
+        long retryMs = Long.MAX_VALUE;
         for (Iterator<IncomingWrite> all = held.firstWrites().iterator(); all.hasNext();) {
             IncomingWrite each = all.next();
             if (cause != WaitCause.DISK && each.awaitsReplication())
@@ -228,7 +228,8 @@ public final class WriteGate {
             held.setCause(cause, shared.nowMs());
         if (cause == WaitCause.REPLICATION && window.mayBorrow())
             shared.await(this);
-        releaseIn(Math.max(1, retryMs));
+        if (cause == WaitCause.CATCH_UP || retryMs != Long.MAX_VALUE)
+            releaseIn(Math.clamp(retryMs, 1, DiskTurns.MAX_DELAY_MS));
         return null;
     }
 

@@ -73,7 +73,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
 
     @Override
     public void handle(ApiRequest<MetadataRequestData> request, Responder<MetadataResponseData> responder) {
-        if (namesTopics(request) && images.isFindingOut()) {
+        if (namesTopics(request) && images.isFindingOut() && !request.connection().isClosed()) {
             request.connection().shard().schedule(FIND_OUT_POLL_MS, () -> handle(request, responder));
             return;
         }

@@ -22,7 +22,7 @@ enum ApplicationLibrary {
         this.mechanism = mechanism;
     }
 
-    /** Whether its topic keeps a leader whose disk stalls, since a change of leaders can lose this library's records. */
+    /** Whether its topic is set to keep a leader whose disk stalls, since a change of leaders can lose this library's records. */
     boolean waitsForStalledLeader() {
         return guarantee == WriteGuarantee.ACKS_1 || this == KAFKAJS;
     }

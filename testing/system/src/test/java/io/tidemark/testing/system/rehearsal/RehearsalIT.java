@@ -139,6 +139,10 @@ class RehearsalIT {
     @Order(3)
     void wednesdayStallsAVolume() throws Exception {
         int node = shuffledNodes().getFirst();
+        for (ApplicationLibrary each : stage.programs().keySet()) {
+            if (each.waitsForStalledLeader())
+                shell.run("configs set --topic " + each.topic() + " leader.failover.delay.ms=300000");
+        }
         long lostBefore = applications.audit();
         site.freezeVolume(node);
         try {

@@ -33,8 +33,8 @@ x-node: &node
   # The heap, and beside it the page cache of what consumers read.
   mem_limit: ${TIDEMARK_MEMORY:-2g}
   logging: *logging
-  # Time for a node to hand over what it leads and to close its logs, which slow disks delay.
-  stop_grace_period: 90s
+  # A stop usually takes a second or two. With slow disks or followers it may take 7.5 minutes.
+  stop_grace_period: 480s
   networks:
     - tidemark
 

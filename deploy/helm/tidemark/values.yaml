@@ -138,7 +138,7 @@ pods:
   onePerMachine: true
   minReadySeconds: 10
   allowUnsafeRollout: false   # lets an upgrade restart pods while another one is not ready
-  terminationGracePeriodSeconds: 90
+  terminationGracePeriodSeconds: 480   # a stop usually takes seconds, and may take 7.5 minutes
   priorityClassName: ""
   labels: {}
   annotations: {}

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * waiting is of use only while the backlog shrinks. Used once, by the thread that runs the node.
  */
 final class BacklogDrain {
-    /** The longest wait, which is Kafka's limit for the shutdown of a broker. */
-    static final long TIMEOUT_MS = 300_000;
+    /** The longest wait. */
+    static final long TIMEOUT_MS = StopBudget.DRAIN_MS;
 
     /** How long the backlog may fail to shrink. */
     static final long NO_PROGRESS_MS = 5_000;

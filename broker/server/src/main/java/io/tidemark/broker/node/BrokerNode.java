@@ -72,12 +72,6 @@ import org.slf4j.LoggerFactory;
  * The broker of a node: starts and stops its parts in order; see the package. Used by the thread that runs the node.
  */
 final class BrokerNode {
-    /**
-     * How long handing over the leadership of partitions may take at a shutdown, in milliseconds. It needs several
-     * commits of the quorum, whose disks may be slow, and the broker serves meanwhile. Kafka has the same limit.
-     */
-    private static final int HAND_OVER_MS = 300_000;
-
     private static final int REST_MS = 5_000;
     private static final int MAX_WAITING_IO = 1 << 17;
     private static final int WORKERS = 2;
@@ -371,12 +365,13 @@ final class BrokerNode {
     /** Hands over the leadership of partitions, closes all parts, and marks the logs as cleanly shut down. */
     void stop() throws InterruptedException {
         BrokerServices running = services;
+        long startMs = environment.clock().monotonicMs();
         if (running != null)
             running.replicas().drainBacklog(registration.fatal());
         // Before the handover, while the broker can still complete the calls in progress.
         if (http != null)
             http.close();
-        handOver();
+        handOver(StopBudget.handoverMs(environment.clock().monotonicMs() - startMs));
         if (running != null)
             running.records().awaitInDoubtWrites();
         network.close();
@@ -408,15 +403,16 @@ final class BrokerNode {
             logs.closeCleanly(registration.epoch());
     }
 
-    private void handOver() throws InterruptedException {
+    /** It needs several commits of the quorum, whose disks may be slow, and the broker serves meanwhile. */
+    private void handOver(long timeoutMs) throws InterruptedException {
         ControllerClient started = client;
         if (started == null)
             return;
         isStopping = true;
         if (registration.epoch() >= 0 && !registration.fatal().isDone()) {
-            shard().execute(() -> started.beginShutdown(HAND_OVER_MS));
+            shard().execute(() -> started.beginShutdown(timeoutMs));
             try {
-                registration.shutdownAllowed().get(HAND_OVER_MS + 2 * REST_MS, TimeUnit.MILLISECONDS);
+                registration.shutdownAllowed().get(timeoutMs + 2 * REST_MS, TimeUnit.MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 LOG.warn("Stopping the broker without a controlled shutdown", e);
             }

@@ -14,7 +14,7 @@ final class LogRelease {
     static final long USUAL_MS = 5_000;
 
     /** The further wait before the logs are left to the next start's recovery. */
-    static final long TIMEOUT_MS = 60_000;
+    static final long TIMEOUT_MS = StopBudget.LOGS_MS;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRelease.class);
 

@@ -21,6 +21,9 @@ import java.util.concurrent.TimeoutException;
 
 /** Serves the requests that write and read the records of partitions. */
 public final class RecordService implements BrokerService {
+    /** The longest wait of {@link #awaitInDoubtWrites}. */
+    public static final long IN_DOUBT_TIMEOUT_MS = InDoubtWrites.MAX_STOP_DELAY_MS;
+
     private final BrokerContext context;
     private final ProduceApi produce;
     private final SpareThreads threads;
@@ -56,7 +59,7 @@ public final class RecordService implements BrokerService {
     /** Waits until the writes that a hand-over has left {@linkplain InDoubtWrites in doubt} are answered. */
     public void awaitInDoubtWrites() throws InterruptedException {
         try {
-            produce.whenDoubtsResolved().get(InDoubtWrites.MAX_STOP_DELAY_MS, TimeUnit.MILLISECONDS);
+            produce.whenDoubtsResolved().get(IN_DOUBT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // Their clients send them again when the connections close.
         }

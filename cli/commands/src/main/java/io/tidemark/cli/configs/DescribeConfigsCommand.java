@@ -2,6 +2,8 @@ package io.tidemark.cli.configs;
 
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.UnlistedTopicConfigs;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.Table;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
@@ -40,7 +43,7 @@ final class DescribeConfigsCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         ConfigResource chosen = resource.toConfigResource();
-        Map<String, ConfigEntry> configs = options.query(client -> ResourceConfigs.read(client, chosen));
+        Map<String, ConfigEntry> configs = options.query(client -> read(client, chosen));
         Collection<ConfigEntry> shown = keys.isEmpty()
                 ? configs.values().stream().filter(each -> all || !each.isDefault()).toList()
                 : named(chosen, configs);
@@ -51,6 +54,14 @@ final class DescribeConfigsCommand extends ConnectingCommand {
             print(chosen, shown, out());
         }
         return 0;
+    }
+
+    private static Map<String, ConfigEntry> read(ClusterClient client, ConfigResource chosen)
+            throws CommandException {
+        Map<String, ConfigEntry> configs = new TreeMap<>(ResourceConfigs.read(client, chosen));
+        if (chosen.type() == ConfigResource.Type.TOPIC)
+            UnlistedTopicConfigs.read(client, chosen.name()).forEach(each -> configs.putIfAbsent(each.name(), each));
+        return configs;
     }
 
     private List<ConfigEntry> named(ConfigResource chosen, Map<String, ConfigEntry> configs)

@@ -9,11 +9,13 @@ import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.UnlistedTopicConfigs;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -83,9 +85,13 @@ public final class TopicConfigPages {
     }
 
     private static Config read(Visit visit) throws CommandException {
-        return visit.cluster().await(visit.cluster().admin().describeConfigs(List.of(resource(visit)),
+        Config listed = visit.cluster().await(visit.cluster().admin().describeConfigs(List.of(resource(visit)),
                 new DescribeConfigsOptions().includeDocumentation(true).includeSynonyms(true)).all()).values()
                 .iterator().next();
+        return new Config(Stream.concat(listed.entries().stream(),
+                UnlistedTopicConfigs.read(visit.cluster(), visit.require("name")).stream()
+                        .filter(each -> listed.get(each.name()) == null))
+                .toList());
     }
 
     private static ConfigResource resource(Visit visit) throws CommandException {

@@ -59,6 +59,15 @@ class ConfigTranslationTest {
     }
 
     @Test
+    void theSettingsOfWritesAreCopiedAndASourceWithoutThemLeavesThoseOfTheCopy() {
+        assertThat(changes(Map.of("min.acks", "all", "leader.failover.delay.ms", "7000"))).isEmpty();
+        report("min.acks", "all", OF_TOPIC);
+        report("leader.failover.delay.ms", "7000", OF_TOPIC);
+        assertThat(changes(Map.of())).containsExactly("leader.failover.delay.ms=7000", "min.acks=all");
+        assertThat(omitted).isEmpty();
+    }
+
+    @Test
     void aTopicsOwnValuesAreSetAndRemoved() {
         report("cleanup.policy", "delete", OF_TOPIC);
         assertThat(changes(Map.of("retention.ms", "5"))).containsExactly("cleanup.policy=delete",

@@ -98,6 +98,11 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
                 : new FailoverDelays(image, terms.failoverDelayMs()).ofTopic(topic);
     }
 
+    /** Returns the delays as the active controller applies them, as far as it has told this broker. */
+    public FailoverDelays failoverDelays() {
+        return new FailoverDelays(image, contact == null ? 0 : contact.terms().failoverDelayMs());
+    }
+
     /** Returns whether this image may have lost its leaders, and the controllers may be just about to say so. */
     public boolean isFindingOut() {
         return contact != null && contact.isFindingOut() && !hasStaleLeaders();

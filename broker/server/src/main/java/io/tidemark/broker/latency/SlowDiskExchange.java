@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 
 /**
- * Adds the slow disks of all nodes to the status. A broker tells the voters of its own while it has any, and asks them
- * for the others when a status is requested, so a healthy cluster sends nothing by itself. It needs no active controller
- * and no shard with partitions. Owned by the shard that applies the metadata.
+ * Adds the slow disks of all nodes to the status, and what the active controller decides about stalled leaders.
+ * A broker tells the voters of its own while it has any, and asks them for the others when a status is requested, so
+ * a healthy cluster sends nothing by itself. It needs no active controller and no shard with partitions. Owned by the
+ * shard that applies the metadata.
  */
 public final class SlowDiskExchange implements BrokerService {
     static final int REPORT_INTERVAL_MS = 1_000;
@@ -41,7 +41,7 @@ public final class SlowDiskExchange implements BrokerService {
     private final Supplier<SlowDisks> own;
 
     /** The requests that share the exchange under way; the limits of the connections bound their number. */
-    private final List<Consumer<List<SlowDisk>>> waiting = new ArrayList<>();
+    private final List<Consumer<SlowDisks>> waiting = new ArrayList<>();
     private volatile boolean closed;
 
     public SlowDiskExchange(Shard shard, ControllerCalls calls, Supplier<Set<Integer>> voters,
@@ -71,38 +71,44 @@ public final class SlowDiskExchange implements BrokerService {
         return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
                 OperationRule.onCluster(AclOperation.DESCRIBE),
                 OperationAudit.none(), call -> shard.dispatch(() -> exchange(disks -> {
-                    call.result().addAllSlowDisks(disks);
+                    call.result().addAllSlowDisks(disks.getDisksList())
+                            .addAllStallVerdicts(disks.getVerdictsList());
                     call.complete();
                 }), call::complete)));
     }
 
-    private void exchange(Consumer<List<SlowDisk>> done) {
+    private void exchange(Consumer<SlowDisks> done) {
         waiting.add(done);
         if (waiting.size() > 1)
             return;
         SlowDisks report = own.get();
         HelloRequest request = hello.get().toBuilder().setSlowDisks(report.toByteString()).build();
-        FanOut.<Integer, List<SlowDisk>>run(voters.get(),
+        FanOut.<Integer, SlowDisks>run(voters.get(),
                 (voter, found) -> calls.call(voter, request, TIMEOUT_MS,
                         outcome -> found.accept(disksOf(outcome))),
-                all -> complete(
-                        Stream.concat(report.getDisksList().stream(), all.stream().flatMap(List::stream))
-                                .distinct().toList()));
+                all -> complete(join(report, all)));
     }
 
-    private void complete(List<SlowDisk> disks) {
-        List<Consumer<List<SlowDisk>>> all = List.copyOf(waiting);
+    private static SlowDisks join(SlowDisks own, List<SlowDisks> others) {
+        SlowDisks.Builder joined = own.toBuilder();
+        others.forEach(joined::mergeFrom);
+        List<SlowDisk> disks = joined.getDisksList().stream().distinct().toList();
+        return joined.clearDisks().addAllDisks(disks).build();
+    }
+
+    private void complete(SlowDisks disks) {
+        List<Consumer<SlowDisks>> all = List.copyOf(waiting);
         waiting.clear();
         all.forEach(each -> each.accept(disks));
     }
 
-    private static List<SlowDisk> disksOf(Outcome<Message> outcome) {
+    private static SlowDisks disksOf(Outcome<Message> outcome) {
         if (!(outcome instanceof Outcome.Answered<Message>(HelloResponse response)))
-            return List.of();
+            return SlowDisks.getDefaultInstance();
         try {
-            return SlowDisks.parseFrom(response.getSlowDisks()).getDisksList();
+            return SlowDisks.parseFrom(response.getSlowDisks());
         } catch (InvalidProtocolBufferException malformed) {
-            return List.of();
+            return SlowDisks.getDefaultInstance();
         }
     }
 

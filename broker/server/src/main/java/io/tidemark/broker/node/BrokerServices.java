@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.status.UnprotectedTopics;
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.access.BrokerRecognition;
 import io.tidemark.broker.api.ApiRouter;
@@ -101,6 +102,7 @@ final class BrokerServices {
                         mirrors, context.environment().disk(), faults, heapBytes),
                 new HostedLogService(replicas.host(), context.images()),
                 new BackpressureService(replicas.host()),
+                new UnprotectedTopics(replicas.host(), context.images(), broker.clock()),
                 new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),
                 new ClientsService(broker, network, faults),
                 new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()),

@@ -1,5 +1,7 @@
 package io.tidemark.broker.status;
 
+import org.jspecify.annotations.Nullable;
+import io.tidemark.replication.flow.WaitCause;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
@@ -66,12 +68,23 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
         BackpressureView view = partition.backpressure();
         HeldBackPartition.Builder described = HeldBackPartition.newBuilder().setTopic(partition.id().topic())
                 .setPartition(partition.id().partition()).setUnreplicatedBytes(view.unreplicatedBytes())
-                .setHeaviestWriter(view.heaviestWriter()).setIsOutrun(isOutrun(partition));
+                .setHeaviestWriter(view.heaviestWriter()).setIsOutrun(isOutrun(partition))
+                .setCause(cause(view.cause()));
         List<FollowerView> followers = partition.followers();
-        OptionalInt slow = view.isPaced() ? catchingUpFollower(followers)
+        OptionalInt slow = view.isPaced() || view.cause() == WaitCause.CATCH_UP
+                ? catchingUpFollower(followers)
                 : slowFollower(followers, partition.log().logEndOffset());
         slow.ifPresent(described::setSlowFollower);
         return described.build();
+    }
+
+    static HeldBackPartition.Cause cause(@Nullable WaitCause cause) {
+        return switch (cause) {
+            case null -> HeldBackPartition.Cause.CAUSE_UNSPECIFIED;
+            case REPLICATION -> HeldBackPartition.Cause.REPLICATION;
+            case DISK -> HeldBackPartition.Cause.DISK;
+            case CATCH_UP -> HeldBackPartition.Cause.CATCH_UP;
+        };
     }
 
     private static boolean isOutrun(Partition partition) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.tidemark.broker.access.OperationClient;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.status.SlowDisks;
 import io.tidemark.controller.call.ControllerCalls;
@@ -50,6 +51,22 @@ class SlowDiskExchangeTest implements ControllerCalls {
         scheduler.runForMs(SlowDiskExchange.REPORT_INTERVAL_MS, STEPS);
         assertThat(calls).hasSize(2)
                 .allMatch(each -> each.hello.getSlowDisks().equals(STALLED.toByteString()));
+    }
+
+    @Test
+    void theVerdictsOfTheActiveControllerAreRelayed() {
+        SlowDisks.Builder active = SlowDisks.newBuilder();
+        active.addVerdictsBuilder().setBrokerId(2).setTopic("orders");
+        List<NodeStatusResponse> reported = new ArrayList<>();
+        shard.run(() -> OperationClient.askAboutCluster(exchange, reported::add));
+        shard.run(() -> {
+            calls.getFirst().callback.accept(new Outcome.Answered<>(HelloResponse.newBuilder()
+                    .setSlowDisks(STALLED.toByteString().concat(active.build().toByteString())).build()));
+            calls.getLast().callback.accept(
+                    new Outcome.Answered<>(HelloResponse.newBuilder().setSlowDisks(STALLED.toByteString()).build()));
+        });
+        assertThat(reported.getFirst().getStallVerdictsList()).isEqualTo(active.getVerdictsList());
+        assertThat(reported.getFirst().getSlowDisksList()).isEqualTo(STALLED.getDisksList());
     }
 
     @Test

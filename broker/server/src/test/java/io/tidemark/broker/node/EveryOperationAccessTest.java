@@ -163,6 +163,17 @@ class EveryOperationAccessTest {
     }
 
     @Test
+    void adviceAndVerdictsNameOnlyTheTopicsThatTheClientMayDescribe() {
+        for (String each : List.of("open", SECRET)) {
+            complete.addUnprotectedTopicsBuilder().setTopic(each);
+            complete.addStallVerdictsBuilder().setTopic(each);
+        }
+        NodeStatusResponse visible = ask(CLUSTER, DESCRIBE, ON_OPEN);
+        assertThat(visible.getUnprotectedTopicsList()).containsExactly(complete.getUnprotectedTopics(0));
+        assertThat(visible.getStallVerdictsList()).containsExactly(complete.getStallVerdicts(0));
+    }
+
+    @Test
     void noOperationRunsIfOneIsRefused() {
         assertThat(ask(CLUSTER.toBuilder().setIncludeThrottled(true).build(), DESCRIBE).getVersion())
                 .isEmpty();

@@ -37,6 +37,9 @@ public final class NodeStatusApi {
     /** The maximum number of partitions in a response. */
     public static final int MAX_PARTITIONS = 1_000;
 
+    /** The maximum number of topics with acks 0 or 1 and without protection in a response. */
+    public static final int MAX_UNPROTECTED_TOPICS = 1_000;
+
     /** The maximum number of clients above their quotas in a response. */
     public static final int MAX_CLIENTS = 1_000;
 

@@ -462,7 +462,8 @@ public final class QuorumController implements QuorumListener {
         }
     }
 
-    private DecisionContext context() {
+    /** Returns the inputs that a decision would have now. */
+    public DecisionContext context() {
         return new DecisionContext(clock.wallMs(), randomness, config, sweeps.leaving(),
                 controllerLimits.stepSize()).with(new BrokerReports(logEnds, capacities, stalled.get()));
     }

@@ -1,5 +1,7 @@
 package io.tidemark.controller.lifecycle;
 
+import io.tidemark.common.status.StallVerdict;
+import java.util.List;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -170,5 +172,11 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         shard.requireOwner(this);
         registrations.onClosed(connection);
         tracker.onDisconnect(connection).forEach(fencing::onDisconnect);
+    }
+
+    /** Returns why the leaders on stalled brokers stay or move; nothing unless this controller is active. */
+    public List<StallVerdict> stallVerdicts() {
+        shard.requireOwner(this);
+        return controller.isActive() ? stalls.verdicts() : List.of();
     }
 }

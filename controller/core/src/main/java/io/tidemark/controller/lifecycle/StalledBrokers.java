@@ -1,5 +1,6 @@
 package io.tidemark.controller.lifecycle;
 
+import io.tidemark.common.status.StallVerdict;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
@@ -71,6 +72,7 @@ final class StalledBrokers {
     private final BrokerReturns returns;
     private final Map<Integer, ReportedCondition> conditions = new HashMap<>();
     private final Map<Integer, Comparison> swept = new HashMap<>();
+    private final StallExplanations explanations;
 
     StalledBrokers(Clock clock, QuorumController controller, BrokerSweeps sweeps, Fencing fencing,
             SessionTimes times, BrokerReturns returns) {
@@ -80,12 +82,14 @@ final class StalledBrokers {
         this.fencing = fencing;
         this.times = times;
         this.returns = returns;
+        explanations = new StallExplanations(controller, times);
     }
 
     void onHeartbeat(BrokerImage broker, @Nullable StallReport report) {
         ReportedCondition condition = ReportedCondition.of(report, clock.monotonicMs());
         conditions.put(broker.id(), condition);
         returns.onHeartbeat(broker, condition.isStalled());
+        explanations.onHeartbeat(broker.id(), condition);
         if (!needsSuccessors(broker.id(), condition))
             swept.remove(broker.id());
         else if (sweeps.kind(broker.id()) == null)
@@ -111,6 +115,16 @@ final class StalledBrokers {
     boolean isStalled(int brokerId) {
         ReportedCondition condition = conditions.get(brokerId);
         return condition != null && condition.isStalled();
+    }
+
+    /** Returns why the leaders on stalled brokers stay or move. A report from before a silence is not judged. */
+    List<StallVerdict> verdicts() {
+        Stream<StallVerdict> current = conditions.entrySet().stream()
+                .filter(each -> needsSuccessors(each.getKey(), each.getValue())
+                        && clock.monotonicMs() - each.getValue().atMs() <= times.sessionMs() + times.extraMs())
+                .flatMap(each -> explanations.ofLeaders(each.getKey(), each.getValue(),
+                        delays -> successors(each.getValue(), delays.all())).stream());
+        return Stream.concat(current, explanations.ofMoved()).limit(StallVerdicts.MAX_VERDICTS).toList();
     }
 
     private boolean needsSuccessors(int brokerId, ReportedCondition condition) {
@@ -145,14 +159,7 @@ final class StalledBrokers {
     }
 
     private Comparison compare(int brokerId, ReportedCondition stalled, NavigableSet<Integer> delaysMs) {
-        long toleratedMs = times.toleratedStallMs();
-        LongFunction<@Nullable Successors> after = stalledMs -> {
-            Integer expiredDelayMs = delaysMs.floor(Math.clamp(stalledMs - toleratedMs, -1, Integer.MAX_VALUE));
-            return expiredDelayMs == null ? null
-                    : new Successors(brokers(each -> each.hasWorkedDuring(stalledMs, stalled.atMs())),
-                            brokers(each -> each.isBetterThan(stalledMs, stalled.atMs())),
-                            stalledMs >= LASTING_MS, expiredDelayMs);
-        };
+        LongFunction<@Nullable Successors> after = successors(stalled, delaysMs);
         long stuckMs = stalled.report().getStuckMs();
         List<ComparedDirectory> directories = new ArrayList<>();
         for (StalledDirectory each : stalled.directories()) {
@@ -164,10 +171,25 @@ final class StalledBrokers {
                 controller.newest().endOffset());
     }
 
+    /** Returns the successors by the length of a stall; null for one that is still tolerated. */
+    private LongFunction<@Nullable Successors> successors(ReportedCondition stalled,
+            NavigableSet<Integer> delaysMs) {
+        long toleratedMs = times.toleratedStallMs();
+        return stalledMs -> {
+            Integer expiredDelayMs = delaysMs.floor(Math.clamp(stalledMs - toleratedMs, -1, Integer.MAX_VALUE));
+            return expiredDelayMs == null ? null
+                    : new Successors(brokers(each -> each.hasWorkedDuring(stalledMs, stalled.atMs())),
+                            brokers(each -> each.isBetterThan(stalledMs, stalled.atMs())),
+                            stalledMs >= LASTING_MS, expiredDelayMs);
+        };
+    }
+
     private void onSwept(BrokerImage broker, ReportedCondition stalled, Comparison comparison,
             StalledBrokerSweep sweep) {
         if (sweep.moved() > 0) {
             returns.onReplaced(broker.id());
+            if (isStalled(broker.id()))
+                explanations.onMoved(broker.id(), stalled, sweep.movedPartitions());
             LOG.warn(
                     "Moved {} leaders away from broker {}, which has been stalled for {} ms while other brokers work",
                     sweep.moved(), broker.id(),
@@ -181,6 +203,7 @@ final class StalledBrokers {
     void forget() {
         conditions.clear();
         swept.clear();
+        explanations.forget();
         returns.forget();
     }
 }

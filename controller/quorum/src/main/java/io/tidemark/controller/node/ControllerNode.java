@@ -1,5 +1,6 @@
 package io.tidemark.controller.node;
 
+import io.tidemark.common.status.SlowDisks;
 import com.google.protobuf.ByteString;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.config.DynamicBrokerConfig;
@@ -243,12 +244,13 @@ public final class ControllerNode implements AutoCloseable {
             AddressExchange exchange,
             MetadataPullService pulls, AutomaticBalance balance) {
         Clock clock = env.clock();
-        SlowDiskReports disks = new SlowDiskReports(clock, env.slowDisks());
         env.allowance().watchTimers(shard());
         BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), clock, config, active,
                 new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos,
                 env.allowance(), () -> raft.hasLostMajority(active.committed().quorum().voters().keySet()),
                 () -> raft.leadershipDoubtMs(active.committed().quorum().voters().keySet()));
+        SlowDiskReports disks = new SlowDiskReports(clock, () -> env.slowDisks().get()
+                .concat(SlowDisks.newBuilder().addAllVerdicts(lifecycle.stallVerdicts()).build().toByteString()));
         QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
                 identity, others);
         HelloHandler hellos = new HelloHandler(identity, () -> exchange.votersOr(admission.voters()));

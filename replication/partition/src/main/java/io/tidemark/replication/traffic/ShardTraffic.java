@@ -1,5 +1,6 @@
 package io.tidemark.replication.traffic;
 
+import java.util.List;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,6 +28,12 @@ public final class ShardTraffic {
     /** Returns the counts of all topics that were not forgotten. */
     public Collection<TopicTraffic> topics() {
         return Collections.unmodifiableCollection(topics.values());
+    }
+
+    /** Returns the topics that have accepted writes with acks 0 or 1 since a time of the monotonic clock. */
+    public List<Uuid> withWeakAcksSince(long sinceMs) {
+        return topics.entrySet().stream().filter(each -> each.getValue().hasWeakAcksSince(sinceMs))
+                .map(Map.Entry::getKey).toList();
     }
 
     /** Returns the sum of the topics that were forgotten. */

@@ -15,6 +15,7 @@ public final class TopicTraffic {
     private long failedProduceRequests;
     private long fetchRequests;
     private long failedFetchRequests;
+    private long weakAcksMs = Long.MIN_VALUE;
 
     TopicTraffic(String topic) {
         this.topic = topic;
@@ -58,6 +59,15 @@ public final class TopicTraffic {
         // A corrupt batch comes from the client here, and from the disk in a fetch.
         if (isFailure(error) && error != Errors.CORRUPT_MESSAGE)
             failedProduceRequests++;
+    }
+
+    /** Notes a write that was accepted with acks 0 or 1, by the monotonic clock. It is for advice only, and not copied. */
+    public void acceptedWithWeakAcks(long arrivedMs) {
+        weakAcksMs = Math.max(weakAcksMs, arrivedMs);
+    }
+
+    boolean hasWeakAcksSince(long sinceMs) {
+        return weakAcksMs >= sinceMs;
     }
 
     /** Counts a partition that was read for a Fetch request. */

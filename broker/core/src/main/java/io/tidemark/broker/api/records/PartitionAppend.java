@@ -201,8 +201,11 @@ final class PartitionAppend implements ProduceListener {
     @Override
     public void answered(ProduceResult result) {
         produceResult = result;
-        if (traffic != null)
+        if (traffic != null) {
             traffic.produced(result.error());
+            if (acks() != ProduceRequest.ALL && result.error() == Errors.NONE)
+                traffic.acceptedWithWeakAcks(request.arrivedMs());
+        }
         if (departure != null)
             departure.writeAnswered();
         request.countDown();

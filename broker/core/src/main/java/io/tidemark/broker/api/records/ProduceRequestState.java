@@ -114,6 +114,11 @@ final class ProduceRequestState {
         return request.body().acks();
     }
 
+    /** Returns when the request arrived, by the monotonic clock. */
+    long arrivedMs() {
+        return arrivedMs;
+    }
+
     /** Returns when the request times out, by the monotonic clock. */
     long deadlineMs() {
         return arrivedMs + timeoutMs();

@@ -1,5 +1,7 @@
 package io.tidemark.common.admin.health;
 
+import io.tidemark.common.status.HeldBackPartition.Cause;
+import java.util.stream.Collectors;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.HeldBackPartition;
 import java.util.ArrayList;
@@ -21,8 +23,15 @@ final class BackpressureFindings {
             return status.hasSlowFollower() && status.getSlowFollower() == broker;
         }
 
+        /** That is no matter of load, and has findings of its own. */
+        boolean waitsForStalledDisk(ObservedCluster cluster) {
+            return status.getCause() == Cause.DISK && cluster.isStalledBroker(observed.leader());
+        }
+
+        /** An older node names no cause. */
         boolean awaitsCatchUp() {
-            return status.hasSlowFollower() && !observed.isr().contains(status.getSlowFollower());
+            return (status.getCause() == Cause.CATCH_UP || status.getCause() == Cause.CAUSE_UNSPECIFIED)
+                    && status.hasSlowFollower() && !observed.isr().contains(status.getSlowFollower());
         }
     }
 
@@ -33,15 +42,15 @@ final class BackpressureFindings {
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
             List<SlowedPartition> slowed = slowedOn(node, cluster);
-            List<SlowedPartition> paced = slowed.stream().filter(SlowedPartition::awaitsCatchUp).toList();
             List<SlowedPartition> outrun = slowed.stream().filter(each -> each.status().getIsOutrun())
                     .toList();
             if (!outrun.isEmpty())
                 findings.add(describeOutrun(node.id(), outrun));
-            else if (!paced.isEmpty())
-                findings.add(describeCatchUp(node.id(), paced));
-            else if (!slowed.isEmpty())
-                findings.add(describe(node.id(), slowed));
+            else
+                slowed.stream().filter(each -> !each.waitsForStalledDisk(cluster))
+                        .collect(Collectors.groupingBy(each -> each.status().getCause(), TreeMap::new,
+                                Collectors.toList()))
+                        .forEach((cause, some) -> findings.add(describe(node.id(), cause, some)));
         }
         return findings;
     }
@@ -71,7 +80,10 @@ final class BackpressureFindings {
                         .formatted(leader, unreplicated(outrun), names.counted("partition")),
                 "Writers with acks 0 or 1 have sent faster than the followers copy.",
                 "Stop or limit those writers, and wait for the followers before you restart broker " + leader
-                        + " or move its partitions.")
+                        + " or move its partitions. To hold such writers back instead, run "
+                        + AcksFindings.command(outrun.stream().map(each -> each.observed().topic()).distinct()
+                                .toList(), AcksFindings.ALL_ACKS)
+                        + ".")
                 .about(List.of(leader)).affecting(names);
     }
 
@@ -85,7 +97,10 @@ final class BackpressureFindings {
                 .about(List.of(leader, follower)).affecting(names);
     }
 
-    private static HealthFinding describe(int leader, List<SlowedPartition> slowed) {
+    private static HealthFinding describe(int leader, Cause cause, List<SlowedPartition> slowed) {
+        List<SlowedPartition> paced = slowed.stream().filter(SlowedPartition::awaitsCatchUp).toList();
+        if (!paced.isEmpty())
+            return describeCatchUp(leader, paced);
         PartitionNames names = PartitionNames.of(slowed.stream().map(SlowedPartition::observed).toList());
         String problem = "Broker %d holds back the writers of %s, with %s not yet replicated.".formatted(
                 leader,
@@ -93,7 +108,7 @@ final class BackpressureFindings {
                 unreplicated(slowed));
         String writer = heaviestWriter(slowed).map(" The heaviest writer appears to be %s."::formatted)
                 .orElse("");
-        return slowFollower(slowed)
+        return slowFollower(slowed).filter(_ -> cause != Cause.DISK && cause != Cause.CATCH_UP)
                 .map(slow -> new HealthFinding("slowFollower", Severity.NOTICE, Subject.broker(slow), null,
                         problem,
                         "Broker " + slow + " copies more slowly than the other followers." + writer,
@@ -102,11 +117,21 @@ final class BackpressureFindings {
                         .about(List.of(leader, slow)))
                 .orElseGet(() -> new HealthFinding("writersHeldBack", Severity.NOTICE, Subject.broker(leader),
                         null, problem,
-                        "They send faster than the disks write or the followers copy." + writer,
+                        sentence(cause) + writer,
                         "This is normal during a bulk load. If other writers wait too long, limit the heavy one with "
                                 + "'tidemark quotas set', or spread the load over more partitions and brokers.")
                         .about(List.of(leader)))
                 .affecting(names);
+    }
+
+    private static String sentence(Cause cause) {
+        return switch (cause) {
+            case REPLICATION -> "They wait for replication: they send faster than the followers copy.";
+            case DISK -> "They wait for the disk: they send faster than the leader's disk writes.";
+            case CATCH_UP -> "They wait for a follower outside the ISR to catch up.";
+            case CAUSE_UNSPECIFIED, UNRECOGNIZED ->
+                "They send faster than the disks write or the followers copy.";
+        };
     }
 
     /** Returns a broker that is behind in most of the partitions that it follows; among many, some are by chance. */

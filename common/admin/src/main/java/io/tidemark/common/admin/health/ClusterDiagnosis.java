@@ -24,12 +24,14 @@ public final class ClusterDiagnosis {
 
     private final ObservedCluster cluster;
     private final BrokerStates brokers;
+    private final PartitionDiagnosis diagnosis;
     private final List<PartitionHealth> partitions;
 
     private ClusterDiagnosis(ObservedCluster cluster) {
         this.cluster = cluster;
         this.brokers = BrokerStates.of(cluster);
-        this.partitions = new PartitionDiagnosis(cluster, brokers).all();
+        this.diagnosis = new PartitionDiagnosis(cluster, brokers);
+        this.partitions = diagnosis.all();
     }
 
     public static ClusterDiagnosis of(ObservedCluster cluster) {
@@ -45,6 +47,7 @@ public final class ClusterDiagnosis {
         List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster, brokers));
         findings.addAll(QuorumFindings.unconfirmedRecovery(cluster));
         findings.addAll(LatencyFindings.of(cluster, brokers, partitions));
+        findings.addAll(StallFindings.of(cluster, diagnosis));
         findings.addAll(new BrokerFindings(cluster, brokers).of(partitions));
         findings.addAll(DiskFindings.of(cluster));
         findings.addAll(MemoryFindings.of(cluster));
@@ -59,6 +62,7 @@ public final class ClusterDiagnosis {
         findings.addAll(QuorumFindings.withoutVotes(cluster));
         findings.addAll(AgreementFindings.of(cluster));
         findings.addAll(BackpressureFindings.of(cluster));
+        findings.addAll(AcksFindings.of(cluster));
         findings.addAll(withoutReserve());
         findings.sort(Comparator.comparing(HealthFinding::severity));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
@@ -71,10 +75,12 @@ public final class ClusterDiagnosis {
             findings.addAll(QuorumFindings.of(cluster, brokers));
         findings.addAll(partitionFindings(partitions));
         findings.addAll(LatencyFindings.ofPartitions(cluster, brokers));
+        findings.addAll(StallFindings.of(cluster, diagnosis));
         findings.addAll(DiskFindings.ofPartitions(cluster));
         findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));
         findings.addAll(BackpressureFindings.of(cluster));
+        findings.addAll(AcksFindings.of(cluster));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
     }
 

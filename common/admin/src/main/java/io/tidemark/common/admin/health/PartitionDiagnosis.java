@@ -102,9 +102,9 @@ final class PartitionDiagnosis {
         String failedDirectory = failedDirectory(partition, id);
         if (failedDirectory != null)
             return new InFailedDirectory(id, failedDirectory, sinceMs);
-        String stalledDisk = stalledDisk(partition, id);
+        SlowDisk stalledDisk = stalledDisk(partition, id);
         if (stalledDisk != null)
-            return new OnStalledDisk(id, stalledDisk, sinceMs);
+            return new OnStalledDisk(id, stalledDisk.getDirectory(), sinceMs);
         Behind behind = new Behind(id, sinceMs,
                 known != null && known.hasLagRecords() ? (Long) known.getLagRecords() : null,
                 known != null && known.hasLastFetchMs() ? (Long) known.getLastFetchMs() : null);
@@ -113,14 +113,16 @@ final class PartitionDiagnosis {
     }
 
     /** A stalled log directory of a broker, unless the replica is known to be in another one; otherwise null. */
-    private @Nullable String stalledDisk(ObservedPartition partition, int brokerId) {
+    @Nullable
+    SlowDisk stalledDisk(ObservedPartition partition, int brokerId) {
         ObservedNode node = nodes.get(brokerId);
         if (node == null)
             return null;
         TopicPartition name = new TopicPartition(partition.topic(), partition.partition());
-        return stalledDisks.stream().filter(each -> each.getNodeId() == brokerId).map(SlowDisk::getDirectory)
+        return stalledDisks.stream().filter(each -> each.getNodeId() == brokerId)
                 .filter(stalled -> node.directories().stream()
-                        .noneMatch(each -> !each.path().equals(stalled) && each.replicas().contains(name)))
+                        .noneMatch(each -> !each.path().equals(stalled.getDirectory())
+                                && each.replicas().contains(name)))
                 .findFirst().orElse(null);
     }
 

@@ -40,7 +40,7 @@ class BackpressureFindingsTest {
         assertThat(HealthFinding.isWell(cluster.findings())).isFalse();
         assertThat(cluster.findings()).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("followersOutrun");
-            assertThat(finding.text()).contains("orders-1", "before you restart broker 1")
+            assertThat(finding.text()).contains("orders-1", "before you restart broker 1", "orders min.acks=all")
                     .doesNotContain("orders-0");
         });
     }
@@ -51,6 +51,24 @@ class BackpressureFindingsTest {
 
         assertThat(onlyNotice().cause())
                 .isEqualTo("They send faster than the disks write or the followers copy.");
+    }
+
+    @Test
+    void writersAreNotBlamedForAStalledDisk() {
+        hold(0).setCause(HeldBackPartition.Cause.DISK);
+        cluster.status(2).addSlowDisksBuilder().setNodeId(1).setDirectory("/data").setStalled(true);
+        assertThat(cluster.findings()).extracting(HealthFinding::code).containsExactly("diskStalled");
+    }
+
+    @Test
+    void eachCauseIsNamedWithItsPartitions() {
+        hold(0).setCause(HeldBackPartition.Cause.REPLICATION);
+        hold(1).setCause(HeldBackPartition.Cause.DISK).setSlowFollower(3);
+        hold(2).setCause(HeldBackPartition.Cause.CATCH_UP).setSlowFollower(4);
+        assertThat(cluster.findings()).extracting(HealthFinding::text).satisfiesExactly(
+                text -> assertThat(text).contains("of orders-0,", "wait for replication"),
+                text -> assertThat(text).contains("of orders-1,", "wait for the disk"),
+                text -> assertThat(text).contains("of orders-2.", "Broker 4 would not catch up"));
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.tidemark.controller.decision.partition;
 
+import io.tidemark.common.status.StallVerdict.Reason;
+import java.util.ArrayList;
+import java.util.Collections;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -34,7 +37,7 @@ public final class StalledBrokerSweep extends BrokerSweep {
     private final Function<TopicPartition, @Nullable Successors> successorsOf;
     private final FailoverDelays delays;
     private final boolean staysUnfenced;
-    private int moved;
+    private final List<TopicPartition> movedPartitions = new ArrayList<>();
     private boolean isStillNeeded;
 
     /** @param successorsOf returns null for a partition that is not stalled */
@@ -60,20 +63,16 @@ public final class StalledBrokerSweep extends BrokerSweep {
     private @Nullable MetadataRecord visit(Successors successors, PartitionDecisions partitions,
             TopicImage topic, int partition,
             PartitionImage was) {
-        List<Integer> working = was.isr().toList().stream()
-                .filter(id -> successors.working().contains(id) && partitions.eligibility().mayLead(was, id))
-                .toList();
-        boolean areEnough = working.size() >= partitions.minInsyncReplicas(topic, was);
-        boolean isKept = was.leader() == brokerId && delays.ofTopic(topic.name()) > successors.expiredDelayMs();
-        boolean isReplaceable = !isKept && working.stream().anyMatch(successors.better()::contains)
-                && (successors.isLasting() || areEnough);
-        isStillNeeded |= !isReplaceable;
-        if (!isReplaceable)
+        StallRules rules = new StallRules(brokerId, partitions, delays);
+        if (rules.judge(successors, topic, was) != Reason.MOVING) {
+            isStillNeeded = true;
             return null;
+        }
+        List<Integer> working = rules.working(successors, was);
         if (was.leader() != brokerId)
-            return staysUnfenced && areEnough && working.contains(was.leader())
+            return staysUnfenced && rules.areEnough(working, topic, was) && working.contains(was.leader())
                     ? removeFollower(topic, partition, was) : null;
-        moved++;
+        movedPartitions.add(new TopicPartition(topic.name(), partition));
         return partitions.record(topic, partition, was,
                 RequestedChange.none(was).withIsr(BrokerIds.copyOf(working)));
     }
@@ -86,7 +85,11 @@ public final class StalledBrokerSweep extends BrokerSweep {
 
     /** Returns how many leaders were moved. */
     public int moved() {
-        return moved;
+        return movedPartitions.size();
+    }
+
+    public List<TopicPartition> movedPartitions() {
+        return Collections.unmodifiableList(movedPartitions);
     }
 
     /** Returns whether any stalled partition would be no better off without the broker, as its leader or follower. */

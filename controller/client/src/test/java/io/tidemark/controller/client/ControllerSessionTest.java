@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
-import io.tidemark.controller.call.LeadershipDoubtField;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.VoterAddress;
 import io.tidemark.controller.client.ScriptedLifecycle.ReceivedHeartbeat;
@@ -14,6 +14,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ControllerSessionTest {
     private final SessionWorld world = new SessionWorld(1, ScriptedController.CLUSTER);
@@ -272,11 +274,31 @@ class ControllerSessionTest {
         world.lead(1);
         world.beginAndRun();
         lifecycle.heartbeatOnce(response -> {
-            LeadershipDoubtField.add(response, 700);
+            new LeaseTerms(700, 1_500, 0, 0).addTo(response);
             return response;
         });
         world.runForMs(1_000);
         assertThat(world.events).containsExactly("registered 2", "unfenced 2", "in doubt for 700");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 100", "1500, 250", "9000, 250"})
+    void heartbeatsFollowAShortSessionOfTheControllerUntilItTellsNone(int sessionMs, long intervalMs) {
+        world.lead(1);
+        world.beginAndRun();
+        lifecycle.heartbeatOnce(response -> {
+            new LeaseTerms(0, sessionMs, 0, 0).addTo(response);
+            return response;
+        });
+        world.untilHeartbeatAt(1, 1_000);
+        assertThat(msUntilNextHeartbeat()).isBetween(intervalMs - 10, intervalMs + 10);
+        assertThat(msUntilNextHeartbeat()).isBetween(240L, 260L);
+    }
+
+    private long msUntilNextHeartbeat() {
+        long beganMs = world.nowMs();
+        world.untilHeartbeatAt(1, 1_000);
+        return world.nowMs() - beganMs;
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.tidemark.controller.client;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.Voter;
 import io.tidemark.controller.call.AdaptiveTimeouts;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.pull.AuthoritativeLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,10 +111,10 @@ final class SessionWorld extends ClientWorld implements SessionListener {
     }
 
     @Override
-    public void onHeartbeatConfirmed(long sentNanos, int doubtMs) {
+    public void onHeartbeatConfirmed(long sentNanos, LeaseTerms terms) {
         confirmedHeartbeatNanos.add(sentNanos);
-        if (doubtMs > 0)
-            events.add("in doubt for " + doubtMs);
+        if (terms.doubtMs() > 0)
+            events.add("in doubt for " + terms.doubtMs());
     }
 
     @Override

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Session timeouts, with times as arguments. */
 class BrokerHeartbeatTrackerTest {
     private long extraNanos;
-    private final BrokerHeartbeatTracker tracker = new BrokerHeartbeatTracker(100, 10, _ -> extraNanos);
+    private final BrokerHeartbeatTracker tracker = new BrokerHeartbeatTracker(100, 10, () -> extraNanos);
     private final FakeConnection connection = new FakeConnection("line");
 
     @Test

@@ -8,27 +8,28 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.AsyncTopics;
+import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.StallReport;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
-/** A silent broker keeps the topics whose writers do not wait for replication for as long as in Kafka. */
+/** A silent or stalled broker keeps the leaders of a topic for its {@code leader.failover.delay.ms}. */
 class DeferredFencingTest {
     private static final Uuid CLICKS = new Uuid(47, 11);
-    private static final AsyncTopics ONLY_CLICKS = AsyncTopics.newBuilder().addIds(UuidValues.of(CLICKS))
-            .build();
+    private static final String DELAY = "leader.failover.delay.ms";
+    private static final int DELAY_MS = 7_500;
 
     private LifecycleFixture fixture = new LifecycleFixture();
     private List<HeartbeatingBroker> brokers = List.of();
 
     @Test
     void shortCutMovesOnlyTheOtherTopics() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         brokers.getFirst().cutOff();
         fixture.runForMs(1_600);
         assertThat(fixture.partition(0).leader()).isEqualTo(2);
@@ -40,8 +41,8 @@ class DeferredFencingTest {
     }
 
     @Test
-    void asyncTopicsReturnToABrokerThatHasFailedOnlyAfterItsProbation() {
-        start(ONLY_CLICKS);
+    void delayedTopicReturnsToItsPreferredLeaderAsSoonAsAnyOther() {
+        start(DELAY_MS);
         brokers.getFirst().cutOff();
         fixture.runForMs(13_000);
         brokers.getFirst().goOn();
@@ -49,82 +50,45 @@ class DeferredFencingTest {
         fixture.isr(1, 2, 3);
         fixture.write(List.of(new PartitionChangeBuilder(CLICKS, 0, clicks(0)).isr(BrokerIds.of(1, 2, 3))
                 .toRecord().orElseThrow()));
-
-        fixture.runForMs(BrokerPatience.PROBATION_MS - 20_000);
-        assertThat(fixture.partition(0).leader()).isEqualTo(1);
         assertThat(clicks(0).leader()).isEqualTo(2);
-        fixture.runForMs(40_000);
-        assertThat(clicks(0).leader()).isEqualTo(1);
-    }
 
-    @Test
-    void asyncTopicsStayWithALeaderThatHasABacklog() {
-        start(ONLY_CLICKS);
-        brokers.get(1).reportStalls(() -> StallReport.newBuilder().setHasAsyncBacklog(true).build());
-        fixture.runForMs(1_000);
-        fixture.write(List.of(
-                new PartitionChangeBuilder(LifecycleFixture.TOPIC, 0, fixture.partition(0)).leader(2)
-                        .toRecord()
-                        .orElseThrow(),
-                new PartitionChangeBuilder(CLICKS, 0, clicks(0)).leader(2).toRecord().orElseThrow()));
-
-        fixture.runForMs(60_000);
+        fixture.runForMs(LeaderRebalance.STEADY_MS + 12_000);
         assertThat(fixture.partition(0).leader()).isEqualTo(1);
-        assertThat(clicks(0).leader()).isEqualTo(2);
-        brokers.get(1).reportStalls(StallReport::getDefaultInstance);
-        fixture.runForMs(20_000);
         assertThat(clicks(0).leader()).isEqualTo(1);
     }
 
     @Test
     void outageDoesNotCountAsALateHeartbeat() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         brokers.getFirst().hang();
         fixture.runForMs(7_000);
         brokers.getFirst().goOn();
-        brokers.forEach(each -> each.reportAsyncTopics(AsyncTopics.getDefaultInstance()));
+        setDelay(ConfigResourceType.TOPIC, "clicks", 0);
         fixture.runForMs(1_000);
         assertThat(msFromCutToFencing()).isLessThan(1_600L);
     }
 
     @Test
-    void topicThatOnlyAnotherBrokerHasReportedStaysToo() {
-        start(ONLY_CLICKS);
-        brokers.getFirst().reportAsyncTopics(AsyncTopics.getDefaultInstance());
-        fixture.runForMs(1_000);
-        assertThat(fixture.broker(1).asyncTopics().getIdsList()).isEmpty();
-        assertThat(msFromCutToFencing()).isBetween(8_750L, 9_100L);
-    }
-
-    @Test
     void longCutEndsWithTheFencing() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         assertThat(msFromCutToFencing()).isBetween(8_750L, 9_100L);
         assertThat(clicks(0).leader()).isEqualTo(2);
     }
 
     @Test
-    void nextControllerKnowsTheTopics() {
-        start(ONLY_CLICKS);
+    void nextControllerAddsTheDelayToWhatIsLeftOfTheSession() {
+        start(DELAY_MS);
         brokers.getFirst().cutOff();
         fixture.leadAfterSilenceOf(1, 500);
         fixture.runForMs(8_000);
         assertThat(fixture.partition(0).leader()).isEqualTo(2);
         assertThat(clicks(0).leader()).isEqualTo(1);
-    }
-
-    @Test
-    void brokerThatFailsWithTheActiveControllerGetsTheTimeOfKafkasElectionToo() {
-        start(ONLY_CLICKS);
-        brokers.getFirst().cutOff();
-        fixture.leadAfterSilenceOf(1, 500);
-        fixture.runForMs(11_000);
-        assertThat(fixture.msUntilFenced(1)).isBetween(400L, 600L);
+        assertThat(fixture.msUntilFenced(1)).isBetween(500L, 650L);
     }
 
     @Test
     void processThatEndsMeanwhileIsFencedAtOnce() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         brokers.getFirst().hang();
         fixture.runForMs(3_000);
         brokers.getFirst().kill();
@@ -133,7 +97,7 @@ class DeferredFencingTest {
 
     @Test
     void readersOfOtherLeadersDoNotWaitForIt() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         brokers.getFirst().cutOff();
         fixture.runForMs(1_600);
         assertThat(clicks(1).isr().toList()).containsExactly(2, 3);
@@ -141,17 +105,17 @@ class DeferredFencingTest {
 
     @Test
     void writersOfOtherLeadersDoNotWaitForIt() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         brokers.get(1).cutOff();
         fixture.runForMs(1_600);
         assertThat(fixture.partition(0).isr().toList()).containsExactly(1, 3);
     }
 
     @Test
-    void stuckBrokerKeepsThemUntilItsWritersDiscardRecords() {
-        start(ONLY_CLICKS);
+    void stuckBrokerKeepsTheTopicForTheDelay() {
+        start(DELAY_MS);
         getsStuck(2);
-        fixture.runForMs(299_500);
+        fixture.runForMs(8_500);
         assertThat(clicks(1).leaderEpoch()).isZero();
         assertThat(clicks(0).isr().toList()).containsExactly(1, 3);
         assertThat(fixture.msUntilFenced(2)).isBetween(1L, 1_000L);
@@ -160,7 +124,7 @@ class DeferredFencingTest {
 
     @Test
     void stuckBrokerLosesItsOtherTopicsEarly() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         getsStuck(1);
         fixture.runForMs(1_600);
         assertThat(fixture.partition(0).leader()).isEqualTo(2);
@@ -168,16 +132,8 @@ class DeferredFencingTest {
     }
 
     @Test
-    void configuredSessionAppliesToAStuckBrokerToo() {
-        fixture = new LifecycleFixture("broker.session.timeout.ms=1500");
-        start(ONLY_CLICKS);
-        getsStuck(2);
-        assertThat(fixture.msUntilFenced(2)).isBetween(1L, 1_600L);
-    }
-
-    @Test
     void anotherSilentBrokerIsNoSuccessor() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         brokers.get(1).cutOff();
         fixture.runForMs(500);
         brokers.getFirst().cutOff();
@@ -188,53 +144,123 @@ class DeferredFencingTest {
 
     @Test
     void brokerThatNoLongerLeadsSuchATopicHasItsUsualSession() {
-        start(ONLY_CLICKS);
+        start(DELAY_MS);
         brokers.getLast().cutOff();
         assertThat(fixture.msUntilFenced(3)).isLessThan(1_600L);
     }
 
     @Test
-    void brokerWithTooManyTopicsToListKeepsAll() {
-        start(AsyncTopics.newBuilder().setAll(true).build());
+    void delayOfAllBrokersAppliesToTopicsWithoutTheirOwn() {
+        start(0);
+        setDelay(ConfigResourceType.CLUSTER_DEFAULT, "", 3_000);
         brokers.getFirst().cutOff();
-        fixture.runForMs(8_000);
-        assertThat(fixture.partition(0).leader()).isEqualTo(1);
+        assertLeadersMoveAfterMs(this::clicks, 1_500, fixture::partition, 3_000);
     }
 
     @Test
-    void configuredSessionAppliesToAllTopics() {
-        fixture = new LifecycleFixture("broker.session.timeout.ms=1500");
-        start(ONLY_CLICKS);
+    void delayInTheControllersFileAppliesToTopicsWithoutTheirOwn() {
+        fixture = new LifecycleFixture(DELAY + "=3000");
+        start(0);
+        brokers.getFirst().cutOff();
+        assertLeadersMoveAfterMs(this::clicks, 1_500, fixture::partition, 3_000);
+    }
+
+    @Test
+    void delayOfAllBrokersOverridesTheControllersFile() {
+        fixture = new LifecycleFixture(DELAY + "=60000");
+        start(0);
+        setDelay(ConfigResourceType.CLUSTER_DEFAULT, "", 700);
+        brokers.getFirst().cutOff();
+        assertLeadersMoveAfterMs(this::clicks, 1_500, fixture::partition, 700);
+    }
+
+    @Test
+    void eachTopicOfASilentBrokerMovesAfterItsOwnDelay() {
+        start(5_200);
+        setDelay(ConfigResourceType.TOPIC, "orders", 2_000);
+        brokers.getFirst().cutOff();
+        assertLeadersMoveAfterMs(fixture::partition, 3_500, this::clicks, 3_200);
+    }
+
+    @Test
+    void eachTopicOfAStuckBrokerMovesAfterItsOwnDelay() {
+        start(5_000);
+        setDelay(ConfigResourceType.TOPIC, "orders", 2_000);
+        getsStuck(1);
+        assertLeadersMoveAfterMs(fixture::partition, 3_500, this::clicks, 3_000);
+    }
+
+    @Test
+    void delayThatIsShortenedDuringTheOutageAppliesWithinASession() {
+        start(600_000);
+        brokers.getFirst().cutOff();
+        fixture.runForMs(20_000);
+        setDelay(ConfigResourceType.TOPIC, "clicks", 0);
+        assertThat(fixture.msUntilFenced(1)).isBetween(1L, 1_600L);
+    }
+
+    @Test
+    void delayThatIsRaisedDuringTheOutageCountsFromTheEndOfTheSession() {
+        start(3_000);
+        brokers.getFirst().cutOff();
+        fixture.runForMs(3_000);
+        setDelay(ConfigResourceType.TOPIC, "clicks", DELAY_MS);
+        assertThat(fixture.msUntilFenced(1)).isBetween(5_750L, 6_100L);
+    }
+
+    @Test
+    void refusedPortIgnoresTheDelay() {
+        start(DELAY_MS);
+        brokers.getFirst().kill();
+        assertThat(fixture.msUntilFenced(1)).isLessThan(20);
+        assertThat(clicks(0).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void asyncTopicsInAHeartbeatOfAnOlderBrokerAreIgnored() {
+        start(0);
+        long offset = fixture.endOffset();
+        brokers.getFirst().reportAsyncTopics(AsyncTopics.newBuilder().addIds(UuidValues.of(CLICKS)).build());
+        fixture.runForMs(3_000);
+        assertThat(fixture.endOffset()).isEqualTo(offset);
+        assertThat(brokers.getFirst().heartbeats()).allMatch(each -> each.errorCode() == 0);
         assertThat(msFromCutToFencing()).isLessThan(1_600L);
     }
 
     @Test
-    void repeatedAndOversizedReportsWriteNothing() {
-        start(ONLY_CLICKS);
-        long offset = fixture.endOffset();
-        brokers.getFirst().reportAsyncTopics(AsyncTopics.newBuilder()
-                .addAllIds(Collections.nCopies(AsyncTopicsField.MAX_TOPICS + 1, UuidValues.of(CLICKS)))
-                .build());
-        fixture.runForMs(2_000);
-        assertThat(fixture.endOffset()).isEqualTo(offset);
+    void storedAsyncTopicsHaveNoEffect() {
+        start(0);
+        fixture.write(List.of(Events.featureLevel(KnownFeatures.METADATA_VERSION, 4),
+                Events.asyncTopics(1, fixture.broker(1).epoch(), List.of(CLICKS))));
+        assertThat(fixture.broker(1).registration().getAsyncTopics().getIdsCount()).isOne();
+        assertThat(msFromCutToFencing()).isLessThan(1_600L);
     }
 
-    @Test
-    void earlierMetadataLevelStoresNoTopics() {
-        fixture.unfenced(1).reportAsyncTopics(ONLY_CLICKS);
-        fixture.runForMs(2_000);
-        assertThat(fixture.controllers().committed().brokers().hasAsyncTopics()).isFalse();
-    }
-
-    private void start(AsyncTopics topics) {
+    private void start(int delayOfClicksMs) {
         brokers = List.of(fixture.unfenced(1), fixture.unfenced(2), fixture.unfenced(3));
         fixture.topic(new int[] {1, 2, 3}, new int[] {1});
         fixture.write(
-                List.of(Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_ASYNC_TOPICS),
-                        Events.topic(CLICKS, "clicks"), Events.created(Events.partition(CLICKS, 0, 1, 2, 3)),
+                List.of(Events.topic(CLICKS, "clicks"), Events.created(Events.partition(CLICKS, 0, 1, 2, 3)),
                         Events.created(Events.partition(CLICKS, 1, 2, 3, 1))));
-        brokers.forEach(each -> each.reportAsyncTopics(topics));
+        setDelay(ConfigResourceType.TOPIC, "clicks", delayOfClicksMs);
         fixture.runForMs(500);
+    }
+
+    private void setDelay(ConfigResourceType type, String name, int ms) {
+        fixture.write(List.of(Events.config(type, name, Map.of(DELAY, String.valueOf(ms)))));
+    }
+
+    /** The first time counts from the failure, up to a heartbeat after the last contact; the second from the first. */
+    private void assertLeadersMoveAfterMs(IntFunction<PartitionImage> first, long firstMs,
+            IntFunction<PartitionImage> second, long furtherMs) {
+        assertThat(msUntilMoved(first)).isBetween(firstMs - HeartbeatingBroker.HEARTBEAT_MS, firstMs + 150);
+        assertThat(msUntilMoved(second)).isBetween(furtherMs - 10, furtherMs + 10);
+    }
+
+    private long msUntilMoved(IntFunction<PartitionImage> topic) {
+        long beganMs = fixture.scheduler().clock().elapsedMs();
+        fixture.scheduler().runUntil("the leader moves", () -> topic.apply(0).leader() == 2, 10_000, 1_000_000);
+        return fixture.scheduler().clock().elapsedMs() - beganMs;
     }
 
     private void getsStuck(int id) {

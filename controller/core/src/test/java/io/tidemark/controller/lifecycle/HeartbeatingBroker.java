@@ -6,7 +6,6 @@ import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.FakeConnection;
-import io.tidemark.controller.call.AsyncTopicsField;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.call.StallFields;
@@ -24,6 +23,7 @@ import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +34,7 @@ final class HeartbeatingBroker {
     static final int HEARTBEAT_MS = 250;
     private static final long HOP_MS = 1;
     private static final long RETRY_MS = 100;
+    private static final int ASYNC_TOPICS_TAG = 9_999;
 
     private final LifecycleFixture fixture;
     private final SimulatedShard shard;
@@ -51,7 +52,7 @@ final class HeartbeatingBroker {
     private boolean stops;
     private @Nullable Supplier<StallReport> stalls;
     private OptionalInt capacity = OptionalInt.empty();
-    private @Nullable AsyncTopics asyncTopics;
+    private @Nullable RawTaggedField formerField;
 
     HeartbeatingBroker(LifecycleFixture fixture, int id, int incarnation) {
         this.fixture = fixture;
@@ -120,8 +121,8 @@ final class HeartbeatingBroker {
                 .setBrokerEpoch(epoch).setWantFence(wantsFence).setWantShutDown(stops)
                 .setCurrentMetadataOffset(fixture.endOffset() - heldBackBy)
                 .setOfflineLogDirs(List.copyOf(offline));
-        if (asyncTopics != null)
-            AsyncTopicsField.add(request, asyncTopics);
+        if (formerField != null)
+            request.unknownTaggedFields().add(formerField);
         ReplicaCapacityField.add(request, capacity);
         if (stalls != null)
             StallFields.add(request, stalls.get());
@@ -186,8 +187,9 @@ final class HeartbeatingBroker {
         capacity = replicas;
     }
 
+    /** Adds the field that release 1.1.0 sends to all further heartbeats. */
     void reportAsyncTopics(AsyncTopics topics) {
-        asyncTopics = topics;
+        formerField = new RawTaggedField(ASYNC_TOPICS_TAG, topics.toByteArray());
     }
 
     /** Requests a controlled shutdown in all further heartbeats. */

@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.active.ControllerFixture;
 import io.tidemark.controller.active.ControllerLimits;
 import io.tidemark.controller.decision.ControllerResult;
@@ -27,7 +28,8 @@ final class LifecycleFixture {
 
     private final ControllerFixture controllers;
     private final ScriptedPorts ports;
-    int starvationMs;
+    int congestionMs;
+    boolean hasLostMajority;
     int leadershipDoubtMs;
     private int formerController = -1;
     private long formerHeardNanos;
@@ -40,7 +42,8 @@ final class LifecycleFixture {
         lifecycle = new BrokerLifecycle(controllers.shard,
                 controllers.scheduler.clock(), controllers.config, controllers.controller, ports,
                 node -> node == formerController ? OptionalLong.of(formerHeardNanos) : OptionalLong.empty(),
-                () -> starvationMs, () -> leadershipDoubtMs);
+                new Allowance(controllers.scheduler.clock(), () -> congestionMs), () -> hasLostMajority,
+                () -> leadershipDoubtMs);
         controllers.shard.run(() -> controllers.controller.addActivationListener(lifecycle));
         controllers.quorum.commitsAfterMs(COMMIT_MS);
         lead();

@@ -2,9 +2,10 @@ package io.tidemark.controller.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.controller.call.LeadershipDoubtField;
+import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.StallFields;
 import io.tidemark.controller.call.StallReport;
+import io.tidemark.controller.call.StalledDirectory;
 import io.tidemark.controller.call.StalledTopic;
 import io.tidemark.controller.decision.ControllerResult;
 import java.util.List;
@@ -95,7 +96,7 @@ class StalledBrokersTest {
         var received = new BrokerHeartbeatResponseData(
                 MessageUtil.toByteBufferAccessor(response, (short) 1), (short) 1);
         assertThat(StallFields.isAcknowledged(received)).isTrue();
-        assertThat(LeadershipDoubtField.read(received)).isEqualTo(700);
+        assertThat(LeaseTerms.read(received).doubtMs()).isEqualTo(700);
     }
 
     @Test
@@ -191,6 +192,26 @@ class StalledBrokersTest {
     }
 
     @Test
+    void directoriesThatStallAtDifferentTimesAreEachJudgedByThemselves() {
+        // No other replica can take the first directory's partition, so that it stays the worst one.
+        fixture.topic(new int[] {1}, new int[] {1, 2, 3}, new int[] {1, 2, 3});
+        reports(1, (report, ms) -> {
+            report.setDiskStalledMs(ms).addTopics(orders(0));
+            return ms <= 5_000 ? report : report.addOtherDirectories(
+                    StalledDirectory.newBuilder().setStalledMs(ms - 5_000).addTopics(orders(1)));
+        });
+        assertNothingChangesFor(6_200);
+        fixture.runForMs(400);
+        assertThat(fixture.partition(1).leader()).isEqualTo(2);
+        assertThat(fixture.partition(0).leader()).isEqualTo(1);
+        assertThat(fixture.partition(2).leader()).isEqualTo(1);
+    }
+
+    private static StalledTopic.Builder orders(int partition) {
+        return StalledTopic.newBuilder().setName("orders").addPartitions(partition);
+    }
+
+    @Test
     void brokerOfAnOlderReleaseIsASuccessor() {
         fixture.unfenced(4);
         fixture.topic(new int[] {1, 4});
@@ -220,13 +241,8 @@ class StalledBrokersTest {
     }
 
     @Test
-    void flappingBrokerGetsLongerEachTimeUpToABoundUntilItHasBeenCalm() {
-        List<Long> times = Stream.generate(this::hangsUntilFenced).limit(14).toList();
-        assertThat(times.subList(0, 2)).allMatch(ms -> ms < 1_600);
-        assertThat(times.subList(1, 12)).isSorted().doesNotHaveDuplicates();
-        assertThat(times.getLast()).isBetween(8_700L, 9_100L);
-        fixture.runForMs(BrokerPatience.FORGET_AFTER_MS);
-        assertThat(hangsUntilFenced()).isLessThan(1_600);
+    void flappingBrokerIsReplacedEquallyFastEachTime() {
+        assertThat(Stream.generate(this::hangsUntilFenced).limit(14)).allMatch(ms -> ms < 1_600);
     }
 
     @Test
@@ -242,8 +258,22 @@ class StalledBrokersTest {
     }
 
     @Test
-    void starvedControllerExtendsAllSessions() {
-        fixture.starvationMs = 2_000;
+    void allowanceExtendsAllSessions() {
+        fixture.congestionMs = 3_000;
         assertThat(hangsUntilFenced()).isBetween(4_250L, 4_600L);
+    }
+
+    @Test
+    void allowanceExtendsTheToleratedStall() {
+        fixture.topic(new int[] {1, 2, 3});
+        fixture.congestionMs = 3_000;
+        getsStuck(1);
+        assertThat(fixture.msUntilFenced(1)).isBetween(4_250L, 4_650L);
+    }
+
+    @Test
+    void controllerWithoutAMajorityGivesTheLargestAllowance() {
+        fixture.hasLostMajority = true;
+        assertThat(hangsUntilFenced()).isBetween(8_750L, 9_100L);
     }
 }

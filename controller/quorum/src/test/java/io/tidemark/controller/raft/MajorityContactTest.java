@@ -7,31 +7,40 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MajorityContactTest {
-    private static final int WITHIN_MS = 900;
+    private static final List<Integer> THREE = List.of(1, 2, 3);
 
     private final SimulatedClock clock = new SimulatedClock();
     private final MajorityContact contact = new MajorityContact(clock);
 
     @Test
-    void sessionsAreExtendedOnlyWithoutAMajority() {
+    void responseThatIsReadAfterAPauseGivesNoCertainty() {
         contact.onLeading();
-        clock.advanceMs(WITHIN_MS + 1);
-        assertThat(delayMs(1, 2, 3)).isEqualTo(MajorityContact.HEARTBEAT_DELAY_MS);
-        contact.onResponse(2);
-        assertThat(delayMs(1, 2, 3)).isZero();
-        assertThat(delayMs(1, 2, 3, 4)).isPositive();
-        assertThat(delayMs(1, 2, 3, 4, 5)).isPositive();
-        clock.advanceMs(WITHIN_MS + 1);
-        assertThat(delayMs(1, 2, 3)).isPositive();
+        clock.advanceMs(5_100);
+        contact.onResponse(2, 5_000, true);
+        assertThat(contact.silentMs(1, THREE)).isZero();
+        assertThat(contact.unconfirmedMs(1, THREE)).isEqualTo(5_000);
+
+        contact.onResponse(2, 3, true);
+        contact.onResponse(2, 5_000, true);
+        assertThat(contact.unconfirmedMs(1, THREE)).isEqualTo(3);
+        assertThat(contact.unconfirmedMs(1, List.of(1, 2, 3, 4))).isEqualTo(5_100);
+    }
+
+    @Test
+    void followerOfALaterLeaderConfirmsNothing() {
+        contact.onLeading();
+        clock.advanceMs(900);
+        contact.onResponse(2, 1, false);
+        assertThat(contact.unconfirmedMs(1, THREE)).isEqualTo(900);
     }
 
     @Test
     void silenceCountsFromTheResponseThatCompletesAMajority() {
         contact.onLeading();
         clock.advanceMs(100);
-        contact.onResponse(2);
+        contact.onResponse(2, 0, true);
         clock.advanceMs(100);
-        contact.onResponse(3);
+        contact.onResponse(3, 0, true);
         clock.advanceMs(100);
         assertThat(contact.silentMs(1, List.of(1))).isZero();
         assertThat(contact.silentMs(1, List.of(1, 2, 3))).isEqualTo(100);
@@ -41,21 +50,18 @@ class MajorityContactTest {
 
     @Test
     void anElectionCountsAsContact() {
-        contact.onResponse(2);
+        contact.onResponse(2, 0, true);
         clock.advanceMs(60_000);
         contact.onLeading();
-        clock.advanceMs(WITHIN_MS);
-        assertThat(delayMs(1, 2, 3)).isZero();
+        clock.advanceMs(900);
+        assertThat(contact.silentMs(1, THREE)).isEqualTo(900);
+        assertThat(contact.unconfirmedMs(1, THREE)).isEqualTo(900);
     }
 
     @Test
     void aSingleVoterIsItsOwnMajority() {
         clock.advanceMs(60_000);
-        assertThat(delayMs(1)).isZero();
-        assertThat(delayMs()).as("before the voters are in the metadata").isZero();
-    }
-
-    private int delayMs(Integer... voters) {
-        return contact.heartbeatDelayMs(1, List.of(voters), WITHIN_MS);
+        assertThat(contact.silentMs(1, List.of(1))).isZero();
+        assertThat(contact.silentMs(1, List.of())).as("before the voters are in the metadata").isZero();
     }
 }

@@ -169,10 +169,10 @@ public final class TopicKeys {
             .doc("Whether requests are refused that delete the topic, delete its records or shorten its retention.");
     public static final ConfigKey<String> MIN_ACKS = TABLE.inheriting("min.acks", ReplicationKeys.MIN_ACKS)
             .own().served()
-            .doc("With `all`, writes with acks 0 or 1 are [treated as writes with acks=all](../operations/writes.md).");
+            .doc("With `all`, writes with acks 0 or 1 are treated as writes with acks=all.");
     public static final ConfigKey<Integer> LEADER_FAILOVER_DELAY_MS = TABLE
             .inheriting("leader.failover.delay.ms", ReplicationKeys.LEADER_FAILOVER_DELAY_MS).own().served()
-            .doc("How much longer a silent or stalled leader [keeps the topic](../operations/writes.md). One whose"
+            .doc("How much longer a silent or stalled leader keeps the topic. One whose"
                     + " process has ended is replaced at once.");
 
     private static final List<ConfigKey<?>> SORTED = TABLE.keys().stream()

@@ -50,7 +50,7 @@ public final class ControllerContact {
         configuredSessionMs = sessionMs;
     }
 
-    /** @param sentNanos when the heartbeat was sent, by the monotonic clock */
+    /** Records the response to a heartbeat that was sent at a time of the monotonic clock. */
     public void onResponse(long sentNanos, LeaseTerms terms) {
         Confirmation before = last;
         last = new Confirmation(sentNanos, terms);

@@ -49,7 +49,9 @@ class LeaseTermsTest {
     }
 
     private void addField(ByteBuffer bytes) {
-        response.unknownTaggedFields().add(new RawTaggedField(TAG, bytes.array()));
+        byte[] data = new byte[bytes.capacity()];
+        bytes.get(0, data);
+        response.unknownTaggedFields().add(new RawTaggedField(TAG, data));
     }
 
     private LeaseTerms received() {

@@ -98,7 +98,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     boolean holdsLease = true;
     int allowanceMs;
-    int failoverDelayMs;
+    long failoverDelayMs;
     long answeredMs = Long.MAX_VALUE;
     boolean isLeaderStale;
     boolean isLedByAnother;

@@ -30,7 +30,7 @@
  * </ul>
  * Not simulated: bytes that are corrupted while a force reports success, a full disk for names, permissions, links,
  * interrupts. Writes are visible to reads immediately. Operations take no time; a test that needs slow ones runs them
- * on a {@link io.tidemark.sim.SimulatedProcess#pool}.
+ * on a {@link io.tidemark.sim.SimulatedProcess#pool}, or gives the write-back a rate with {@link io.tidemark.sim.RatedDisk}.
  *
  * <p><b>Network.</b> {@link io.tidemark.sim.SimulatedNetwork} connects hosts, whose addresses outlive their processes.
  * <ul>

@@ -76,7 +76,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** The number of {@link #hold holds} that have not ended. */
     private int holds;
 
-    ClientConnection(Channel channel, EventLoopShard host, ShardAffinity affinity, ListenerContext context,
+    ClientConnection(Channel channel, Shard host, ShardAffinity affinity, ListenerContext context,
             FrameReceiver receiver) {
         this.channel = channel;
         this.affinity = affinity;
@@ -399,7 +399,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         public void onArrived() {
             if (isClosed())
                 return;
-            affinity.onMoved(shard.host());
+            affinity.onMoved((EventLoopShard) shard.host());
             activity.onOpened(context.counters().clientsOf(shard.host()));
             shard.execute(channel.isActive() ? ClientConnection.this::regulate
                     : ClientConnection.this::onDisconnected);

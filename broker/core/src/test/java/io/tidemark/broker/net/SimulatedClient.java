@@ -33,7 +33,7 @@ public final class SimulatedClient {
     }
 
     @SuppressWarnings("NullAway")
-    private static ListenerSecurity plaintext() {
+    static ListenerSecurity plaintext() {
         NodeConfig config = NodeConfigs.of();
         try {
             return ListenerSecurity.of(config, config.listeners().ofClients().getFirst(),

@@ -4,6 +4,8 @@ import io.tidemark.replication.log.Batches;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedShard;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BiFunction;
 
 /** A producer that sends batches with acks 0 or 1 to one partition, and ignores the responses. */
@@ -15,6 +17,7 @@ final class CarelessProducer {
     private final SimulatedShard shard;
     private final SeededRandomness random;
     private final BiFunction<int[], SeededRandomness, ByteBuffer> batchOf;
+    private final Map<Integer, ProducerSocket> sockets = new HashMap<>();
     private boolean isStopped;
 
     CarelessProducer(ClusterWorld world, SimulatedPartition partition) {
@@ -37,6 +40,12 @@ final class CarelessProducer {
         isStopped = true;
     }
 
+    /** A broker closes the connection when it refuses a batch with acks=0. */
+    private ProducerSocket socketAt(ClusterBroker.Incarnation incarnation) {
+        return sockets.compute(incarnation.broker().id,
+                (_, known) -> known != null && known.isOpenAt(incarnation) ? known : new ProducerSocket(incarnation));
+    }
+
     private void next() {
         if (isStopped)
             return;
@@ -46,10 +55,7 @@ final class CarelessProducer {
             world.clientHost.sendDatagram(world.broker(to).host, ClusterBroker.PORT, (Runnable) () -> {
                 ClusterBroker.Incarnation incarnation = world.broker(to).incarnation();
                 if (incarnation != null)
-                    ProduceAttempt.begin(partition, incarnation,
-                            ByteBuffer.allocateDirect(batch.remaining()).put(batch.duplicate()).flip(),
-                            random.nextInt(2), () -> false,
-                            _ -> {});
+                    socketAt(incarnation).produce(partition, batch, random.nextInt(2), _ -> {});
             });
         shard.schedule(random.nextInt(MAX_PAUSE_MS), this::next);
     }

@@ -101,16 +101,19 @@ public final class ClusterBroker {
     /** One process (incarnation) of the broker. */
     public final class Incarnation {
         final SimulatedProcess process;
-        final List<SimulatedShard> shards;
+        public final List<SimulatedShard> shards;
         public final MetadataCache images;
         public final ReplicaHost replicas;
         public final FetchSessionFactory fetchSessionFactory;
+        /** Null unless the workload gives the disk a rate. */
+        public final @Nullable RatedLogDirectory ratedDirectory;
         final LogStore store;
         private final ControllerContact contact;
         private final LogEndReporter logEnds;
         private final SimulatedController.BrokerProcess brokerProcess;
         private ClusterImage image = ClusterImage.EMPTY;
         private long epoch = -1;
+        private @Nullable ProducePath producePath;
         private boolean isPaused;
         private boolean wantsToStop;
         private boolean isStopping;
@@ -122,7 +125,11 @@ public final class ClusterBroker {
             process.onCrash(ClusterBroker.this::gone);
             shards = Stream.generate(() -> process.shard(name)).limit(world.seed.shardsOf(id)).toList();
             Executor io = process.pool(name + " io", IO_THREADS, MAX_WAITING_IO, world.seed.ioDelayMs());
-            store = openLogs();
+            long diskRate = world.clients.diskBytesPerSecond(id);
+            ratedDirectory = diskRate == 0 ? null
+                    : new RatedLogDirectory(disk, DATA, diskRate, process, shards, world.scheduler.clock());
+            store = ratedDirectory == null ? openLogs()
+                    : ratedDirectory.openLogs(id, random, world.faults, OPEN_SEGMENTS);
             contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs(),
  new Allowance(world.scheduler.clock(), () -> 0));
             images = new MetadataCache(world.configOf(id), contact);
@@ -169,6 +176,13 @@ public final class ClusterBroker {
             return fetchers.create(shard, world.scheduler.clock(), id, images::ownBrokerEpoch, this::address,
                     (name, listener) -> new SimulatedLink(host, shard,
                             world.network.host(name), SimulatedLink.PORT, listener));
+        }
+
+        /** Returns the process's path of Produce requests, which its first use creates. */
+        public ProducePath producePath() {
+            if (producePath == null)
+                producePath = new ProducePath(this);
+            return producePath;
         }
 
         /** Returns the broker that the process belongs to. */

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
@@ -158,10 +159,8 @@ final class ClusterInvariants {
     }
 
     void checkFinalState() {
-        for (ProduceAttempt each : world.requests) {
-            if (each.isOverdue(ANSWER_WITHIN_MS))
-                throw new AssertionError("no answer to " + each);
-        }
+        for (ClusterBroker broker : world.brokers())
+            Objects.requireNonNull(broker.incarnation()).producePath().requireNoneOverdue(ANSWER_WITHIN_MS);
         for (SimulatedPartition partition : world.partitions) {
             if (!world.isCompacted(partition))
                 checkFinalState(partition);

@@ -141,11 +141,10 @@ final class ClusterProducer {
         batch.isInFlight = true;
         batch.wasSent = true;
         byte[][] records = records(batch.values, random);
-        connection.send((incarnation, isDisconnected, callback) -> ProduceAttempt.begin(partition,
-                incarnation,
+        connection.send((incarnation, socket, callback) -> socket.produce(partition,
                 Batches.idempotent(producerId(), (short) 0, batch.sequence, world.scheduler.clock().wallMs(),
                         records),
-                ProduceRequest.ALL, isDisconnected, result -> {
+                ProduceRequest.ALL, result -> {
                     requireValid(batch, incarnation, result);
                     callback.accept(result);
                 }), result -> completed(batch, result));

@@ -50,7 +50,6 @@ public final class ClusterWorld {
     public final SimulatedController controller;
     final Workload clients;
     public final List<SimulatedPartition> partitions = new ArrayList<>();
-    final List<ProduceAttempt> requests = new ArrayList<>();
     private final List<ClusterBroker> brokers = new ArrayList<>();
     private final Map<Integer, NodeConfig> configs = new TreeMap<>();
     private final ClusterInvariants invariants = new ClusterInvariants(this);

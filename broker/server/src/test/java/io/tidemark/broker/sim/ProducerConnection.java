@@ -7,7 +7,6 @@ import io.tidemark.sim.SimulatedHost;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -28,9 +27,9 @@ final class ProducerConnection implements ConnectionEvents {
 
     private record Response(Call call, ProduceResult result) {}
 
-    /** The broker's part of a request; it calls back on any of its shards. */
+    /** The broker's part of a request. */
     interface Request {
-        void arrive(ClusterBroker.Incarnation incarnation, BooleanSupplier isDisconnected,
+        void arrive(ClusterBroker.Incarnation incarnation, ProducerSocket socket,
                 Consumer<ProduceResult> callback);
     }
 
@@ -47,16 +46,17 @@ final class ProducerConnection implements ConnectionEvents {
     /** Accepts the connections of producers to a broker's process. */
     static void accept(ClusterBroker.Incarnation incarnation) {
         incarnation.broker().host.listen(PORT, incarnation.first(), connection -> new ConnectionEvents() {
+            private final ProducerSocket socket = new ProducerSocket(incarnation);
+
             @Override
             public void onMessage(Object message) {
                 Call call = (Call) message;
-                call.request.arrive(incarnation, () -> !connection.isLive(), result -> incarnation.first()
-                        .execute(() -> connection.send(new Response(call, result))));
+                call.request.arrive(incarnation, socket, result -> connection.send(new Response(call, result)));
             }
 
             @Override
             public void onClosed(String reason) {
-                // What has arrived is still processed, unless it is held back.
+                socket.reset();
             }
         });
     }

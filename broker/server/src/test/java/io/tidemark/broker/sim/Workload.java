@@ -51,6 +51,11 @@ public interface Workload {
         return false;
     }
 
+    /** Returns how many bytes a second the disk of a broker writes back; 0 for a disk that always keeps up. */
+    default long diskBytesPerSecond(int broker) {
+        return 0;
+    }
+
     /** Called when a follower's request has arrived at a leader, which handles it when {@code handle} runs. */
     default void onFollowerRequest(ClusterBroker.Incarnation leader, SimulatedLink.Request request,
             Runnable handle) {

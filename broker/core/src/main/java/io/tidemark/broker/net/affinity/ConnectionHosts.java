@@ -2,6 +2,7 @@ package io.tidemark.broker.net.affinity;
 
 import io.netty.channel.EventLoop;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,7 +63,7 @@ public final class ConnectionHosts {
         return standby != null && standby.eventLoop().equals(loop) ? standby : shards.shardOf(loop);
     }
 
-    public boolean isStandby(EventLoopShard host) {
+    public boolean isStandby(Shard host) {
         return host.equals(standby);
     }
 }

@@ -59,12 +59,12 @@ public final class ConnectionShard implements Shard {
     private final Channel channel;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Runnable runNext = this::runNext;
-    private volatile EventLoopShard host;
+    private volatile Shard host;
     /** The host, or null during a move. */
-    private volatile @Nullable EventLoopShard owner;
+    private volatile @Nullable Shard owner;
 
     /** @param host the shard with which the channel is registered */
-    public ConnectionShard(Channel channel, EventLoopShard host) {
+    public ConnectionShard(Channel channel, Shard host) {
         this.channel = channel;
         this.host = host;
         owner = host;
@@ -80,13 +80,13 @@ public final class ConnectionShard implements Shard {
             shard.dispatch(channel::close, channel::close);
     }
 
-    public EventLoopShard host() {
+    public Shard host() {
         return host;
     }
 
     @Override
     public boolean inShard() {
-        EventLoopShard current = owner;
+        Shard current = owner;
         return current != null && current.inShard();
     }
 

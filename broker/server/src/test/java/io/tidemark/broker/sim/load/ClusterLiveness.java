@@ -14,6 +14,7 @@ final class ClusterLiveness {
     private final ClusterWorld world;
     private final Set<Integer> faulty = new HashSet<>();
     private ClusterImage before;
+    private int replacedLeader = -1;
 
     ClusterLiveness(ClusterWorld world) {
         this.world = world;
@@ -23,6 +24,11 @@ final class ClusterLiveness {
 
     void markFaulty(int broker) {
         faulty.add(broker);
+    }
+
+    /** Allows the partitions of a leader to get another one. */
+    void markReplaced(int leader) {
+        replacedLeader = leader;
     }
 
     void markAllHealthy() {
@@ -36,13 +42,15 @@ final class ClusterLiveness {
             if (each.isFenced() && !earlier.isFenced() && !faulty.contains(each.id()))
                 throw new AssertionError("broker " + each.id() + " was fenced");
         }
-        for (SimulatedPartition each : world.partitions)
-            check(each, each.in(before), each.in(now));
+        for (SimulatedPartition each : world.partitions) {
+            if (before.topics().topic(each.id().topicId()) != null)
+                check(each, each.in(before), each.in(now));
+        }
         before = now;
     }
 
     private void check(SimulatedPartition partition, PartitionImage was, PartitionImage now) {
-        if (now.leaderEpoch() != was.leaderEpoch())
+        if (now.leaderEpoch() != was.leaderEpoch() && was.leader() != replacedLeader)
             throw new AssertionError("the leader of " + partition + " has changed: " + now);
         for (int member : was.isr().toArray()) {
             if (!now.isr().contains(member) && !faulty.contains(member))

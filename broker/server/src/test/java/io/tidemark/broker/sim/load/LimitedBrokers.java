@@ -1,14 +1,14 @@
 package io.tidemark.broker.sim.load;
 
-import io.tidemark.broker.net.memory.FrameMemory;
 import io.tidemark.broker.net.memory.FrameReservation;
 import io.tidemark.broker.sim.ClusterBroker;
 import io.tidemark.broker.sim.ClusterWorld;
+import io.tidemark.broker.sim.ProducePath;
 import io.tidemark.broker.sim.SimulatedPartition;
 import io.tidemark.broker.sim.Workload;
 import io.tidemark.broker.sim.link.SimulatedLink;
-import io.tidemark.common.port.Clock;
 import io.tidemark.replication.partition.History;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,18 +20,24 @@ import java.util.concurrent.Executor;
 final class LimitedBrokers implements Workload {
     private static final int FETCH_FRAME_BYTES = 200;
 
-    private final OverloadSeed seed;
-    private final Clock clock;
-    private final Map<Integer, FrameMemory> memories = new TreeMap<>();
+    /** Without logins, all connections from one address are the same user. */
+    private static final String USER = InetAddress.getLoopbackAddress().getHostAddress();
 
-    LimitedBrokers(OverloadSeed seed, Clock clock) {
+    private final OverloadSeed seed;
+    private final OverloadScenario scenario;
+    private final Runnable beforeFetch;
+    private final Map<Integer, ProducePath> paths = new TreeMap<>();
+
+    LimitedBrokers(OverloadSeed seed, OverloadScenario scenario, Runnable beforeFetch) {
         this.seed = seed;
-        this.clock = clock;
+        this.scenario = scenario;
+        this.beforeFetch = beforeFetch;
     }
 
     @Override
     public List<String> nodeSettings() {
-        return List.of("num.shards=" + seed.shards());
+        return List.of("num.shards=" + seed.shards(), "queued.max.request.bytes=" + seed.memoryBytes(),
+                "socket.request.max.bytes=" + seed.memoryBytes());
     }
 
     @Override
@@ -46,10 +52,14 @@ final class LimitedBrokers implements Workload {
 
     @Override
     public void onProcessCreated(ClusterBroker.Incarnation incarnation, Executor io) {
-        FrameMemory memory = new FrameMemory(seed.memoryBytes(), List.of(incarnation.first()));
-        memories.put(incarnation.broker().id, memory);
-        incarnation.broker().host.listen(WriterConnection.PORT, incarnation.first(),
-                connection -> new WriterConnection(connection, incarnation, memory, clock));
+        ProducePath path = incarnation.producePath();
+        paths.put(incarnation.broker().id, path);
+        WriterConnection.accept(incarnation, path);
+    }
+
+    @Override
+    public long diskBytesPerSecond(int broker) {
+        return scenario.diskBytesPerSecond(seed, broker);
     }
 
     /** Takes the worst case: the request needs memory, as a large one of a broker that is not recognized yet. */
@@ -59,18 +69,23 @@ final class LimitedBrokers implements Workload {
         List<FrameReservation> reserved = new ArrayList<>(1);
         Runnable read = () -> {
             reserved.getFirst().release();
+            beforeFetch.run();
             handle.run();
         };
-        reserved.add(Objects.requireNonNull(memories.get(leader.broker().id)).reserve(leader.first(),
-                leader.first(),
-                WriterConnection.USER, FETCH_FRAME_BYTES, false, read));
+        reserved.add(Objects.requireNonNull(paths.get(leader.broker().id)).frameMemory()
+                .reserve(leader.first(), leader.first(),
+                USER, FETCH_FRAME_BYTES, false, read));
         if (!reserved.getFirst().hasWaited())
             read.run();
     }
 
     /** Returns the most memory that any broker has reserved now. */
     long usedBytes() {
-        return memories.values().stream().mapToLong(FrameMemory::usedBytes).max().orElse(0);
+        return paths.values().stream().mapToLong(each -> each.frameMemory().usedBytes()).max().orElse(0);
+    }
+
+    void requireAnswersInTime() {
+        paths.values().forEach(each -> each.requireNoneOverdue(0));
     }
 
     // ---- OverloadWorld creates the topics and the writers itself

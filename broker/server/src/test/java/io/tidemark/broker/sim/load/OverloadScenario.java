@@ -12,8 +12,12 @@ import java.util.function.LongConsumer;
 
 /** A course of events in a cluster under load. Runs a seed, and throws if a check fails. */
 public abstract class OverloadScenario implements LongConsumer {
-    private static final long LAG_MS = ReplicationLimits.DEFAULT.replicaLagTimeMaxMs();
+    static final long LAG_MS = ReplicationLimits.DEFAULT.replicaLagTimeMaxMs();
     private static final long WARM_UP_MS = 3_000;
+
+    /** The documented limits of one connection. */
+    private static final long MAX_UNANSWERED = 64;
+    static final long MAX_IN_DOUBT_BYTES = MIB;
 
     /** Adapts the parameters of a seed to the scenario. */
     abstract OverloadSeed adapt(OverloadSeed any);
@@ -25,19 +29,65 @@ public abstract class OverloadScenario implements LongConsumer {
         return MIB;
     }
 
-    /** Returns whether some small writes precede the load. */
-    boolean isWarm() {
+    /** Returns {@code min.acks} of the topics. */
+    String minAcks() {
+        return "all";
+    }
+
+    /** Returns whether the seed gives each heavy writer its own acks, idempotence, timeout and timestamps. */
+    boolean hasMixedClients() {
         return false;
+    }
+
+    /** As {@link io.tidemark.broker.sim.Workload#diskBytesPerSecond}. */
+    long diskBytesPerSecond(OverloadSeed seed, int broker) {
+        return 0;
+    }
+
+    /** Returns the longest time of a task on the I/O threads. */
+    int ioDelayMs() {
+        return 2;
+    }
+
+    /** Returns whether a writer may get errors, or lose its connection. */
+    boolean mayFail(WriterLoad writer) {
+        return false;
+    }
+
+    /** Returns whether a writer may complete no batch for 30 seconds. */
+    boolean mayStarve(WriterLoad writer) {
+        return false;
+    }
+
+    /** Returns whether batches of a writer may be missing in the end. Acknowledged ones never may. */
+    boolean mayLose(WriterLoad writer) {
+        return false;
+    }
+
+    long maxDuplicatedBytes(WriterLoad writer) {
+        return 0;
+    }
+
+    static void requireP99(PipeliningWriter writer, long limitMs) {
+        if (Boolean.getBoolean("fig")) System.err.println("## FIG p99 " + writer.p99Ms() + " of " + limitMs);
+        if (writer.p99Ms() > limitMs)
+            throw new AssertionError("the p99 of " + writer + " is " + writer.p99Ms() + " ms, more than " + limitMs);
     }
 
     @Override
     public final void accept(long number) {
+        fingerprintOf(number);
+    }
+
+    /** Runs a seed, and returns a hash of all its steps. */
+    final long fingerprintOf(long number) {
         OverloadSeed seed = adapt(OverloadSeed.saturating(number));
         try {
-            OverloadWorld world = new OverloadWorld(seed, retainedBytes(), isWarm());
+            OverloadWorld world = new OverloadWorld(seed, this);
             world.runFor(WARM_UP_MS);
             run(world);
             world.finish();
+            return world.cluster.scheduler.fingerprint();
         } catch (AssertionError failure) {
             throw new AssertionError(failure.getMessage() + ", with " + seed, failure);
         }
@@ -53,10 +103,10 @@ public abstract class OverloadScenario implements LongConsumer {
         @Override
         void run(OverloadWorld world) {
             world.startLightWriter();
-            // With acks=all, a connection's limit of unanswered requests can be reached before the link is full.
+            // A connection's limits of unanswered requests and bytes can be reached before the link is full.
             OverloadSeed seed = world.seed;
-            long unansweredBytes = (long) seed.writers().count() * WriterConnection.MAX_UNANSWERED
-                    * seed.writers().batchBytes() / 2;
+            long unansweredBytes = seed.writers().count()
+                    * Math.min(MAX_UNANSWERED * seed.writers().batchBytes() / 2, MAX_IN_DOUBT_BYTES);
             long pipelined = unansweredBytes * 1_000 / (3L * seed.links().farMs() + 1);
             world.requireRate(Math.min(seed.links().bytesPerSecond() / 2, pipelined), LAG_MS + 2_000);
         }
@@ -73,12 +123,11 @@ public abstract class OverloadScenario implements LongConsumer {
         void run(OverloadWorld world) {
             PipeliningWriter light = world.startLightWriter();
             world.runFor(8_000);
-            if (light.p99Ms() > 3L * world.seed.links().farMs() + 100)
-                throw new AssertionError("the light writer's p99 is " + light.p99Ms() + " ms");
+            requireP99(light, 3L * world.seed.links().farMs() + 100);
         }
     }
 
-    /** A light writer of a flooded partition waits for a fraction of a second, and the link stays full. */
+    /** A light writer of a flooded partition waits for about one window of replication, and the link stays full. */
     public static final class SharedPartition extends OverloadScenario {
         @Override
         OverloadSeed adapt(OverloadSeed any) {
@@ -89,18 +138,12 @@ public abstract class OverloadScenario implements LongConsumer {
         }
 
         @Override
-        boolean isWarm() {
-            return true;
-        }
-
-        @Override
         void run(OverloadWorld world) {
             world.startLightWriterInFlood();
             world.runFor(4_000);
             PipeliningWriter light = world.startLightWriterInFlood();
             world.requireRate(world.seed.links().bytesPerSecond() * 85 / 100, 3_000);
-            if (light.p99Ms() > 400)
-                throw new AssertionError("the light writer's p99 is " + light.p99Ms() + " ms");
+            requireP99(light, 3 * ReplicationLimits.DEFAULT.windowMs());
         }
     }
 
@@ -216,6 +259,11 @@ public abstract class OverloadScenario implements LongConsumer {
         @Override
         OverloadSeed adapt(OverloadSeed any) {
             return any.withOneLeader(3, links(any), List.of(1), MIB);
+        }
+
+        @Override
+        String minAcks() {
+            return "0";
         }
 
         @Override

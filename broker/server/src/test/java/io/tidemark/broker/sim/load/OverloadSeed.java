@@ -71,8 +71,8 @@ record OverloadSeed(long seed, Links links, Writers writers, int partitions, int
                 Math.min(partitions, maxPartitions), 1, shards, memoryBytes);
     }
 
-    ClusterSeed cluster() {
-        return new ClusterSeed(seed, BROKERS, partitions, BROKERS, 2, false, shards, 0, 2,
+    ClusterSeed cluster(int ioDelayMs) {
+        return new ClusterSeed(seed, BROKERS, partitions, BROKERS, 2, false, shards, 0, ioDelayMs,
                 ReplicationLimits.DEFAULT.replicaLagTimeMaxMs(), latency(0), NEVER, NEVER,
                 OptionalInt.of(NEVER), NEVER);
     }

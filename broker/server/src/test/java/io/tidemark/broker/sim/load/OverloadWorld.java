@@ -9,6 +9,7 @@ import io.tidemark.broker.sim.SimulatedPartition;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.port.write.WriteLimits;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.sim.SeededRandomness;
@@ -35,40 +36,36 @@ final class OverloadWorld {
     /** Beyond the allowances, a leader may be ahead by what its links copy in this time. */
     private static final long MAX_AHEAD_SECONDS = 2;
 
+    /** The limit of dirty bytes is checked before an append or a fetch, and counts only whole blocks. */
+    private static final long DIRTY_EXCESS_BYTES = 2L * MIB;
+    private static final long UNCOUNTED_BYTES_PER_LOG = 64L << 10;
+
     final OverloadSeed seed;
     final ClusterWorld cluster;
     final ClusterLiveness liveness;
+    private final OverloadScenario scenario;
     private final LimitedBrokers brokers;
     private final SeededRandomness random;
     private final List<StoredBatches> heavy = new ArrayList<>();
     private final List<StoredBatches> light = new ArrayList<>();
+    private final List<StoredBatches> all = new ArrayList<>();
     private final List<PipeliningWriter> writers = new ArrayList<>();
     private boolean isBacklogAllowed;
 
-    /**
-     * @param retainedBytes of all partitions together; the simulated disks are in the heap
-     * @param isWarm whether some small writes precede the load, so that broker 0 has measured its followers' distances
-     */
-    OverloadWorld(OverloadSeed seed, long retainedBytes, boolean isWarm) {
+    OverloadWorld(OverloadSeed seed, OverloadScenario scenario) {
         this.seed = seed;
+        this.scenario = scenario;
         random = new SeededRandomness(seed.seed()).fork("writers");
-        SimulatedScheduler scheduler = new SimulatedScheduler(seed.seed());
-        brokers = new LimitedBrokers(seed, scheduler.clock());
-        cluster = new ClusterWorld(seed.cluster(), scheduler, brokers, () -> {});
+        // Retention deletes only what followers have fetched.
+        brokers = new LimitedBrokers(seed, scenario, this::readLogs);
+        cluster = new ClusterWorld(seed.cluster(scenario.ioDelayMs()), new SimulatedScheduler(seed.seed()), brokers, () -> {});
         cluster.network.reorderDatagrams(Integer.MAX_VALUE);
         cluster.brokers().forEach(this::start);
         await("all brokers take part", 5_000, cluster::allTakePart);
-        List<StoredBatches> created = createTopic("heavy", seed.partitions(),
-                retainedBytes / seed.partitions());
+        heavy.addAll(createTopic("heavy", seed.partitions(), scenario.retainedBytes() / seed.partitions()));
         light.addAll(createTopic("light", 1, MIB));
         liveness = new ClusterLiveness(cluster);
         runFor(2_000);
-        if (isWarm) {
-            PipeliningWriter first = startLightWriter();
-            runFor(1_000);
-            first.stop();
-        }
-        heavy.addAll(created);
         startWriters();
     }
 
@@ -84,7 +81,7 @@ final class OverloadWorld {
         broker.start();
     }
 
-    private List<StoredBatches> createTopic(String name, int partitions, long retentionBytes) {
+    List<StoredBatches> createTopic(String name, int partitions, long retentionBytes) {
         Uuid id = new Uuid(7, cluster.partitions.size());
         List<MetadataRecord> records = new ArrayList<>(List.of(Events.topic(id, name)));
         List<StoredBatches> created = new ArrayList<>();
@@ -96,30 +93,42 @@ final class OverloadWorld {
             SimulatedPartition partition = new SimulatedPartition(new TopicIdPartition(id, number, name),
                     new History());
             cluster.partitions.add(partition);
-            created.add(new StoredBatches(partition, cluster.broker(leader)));
+            created.add(new StoredBatches(cluster, partition, leader));
         }
         // A fetch ends with its segment, so segments are larger than most fetches.
         records.add(Events.config(ConfigResourceType.TOPIC, name, new TreeMap<>(Map.of("segment.bytes",
                 Integer.toString(Math.max(MIB, 12 * MIB / partitions)), "retention.bytes",
                 Long.toString(retentionBytes),
-                "file.delete.delay.ms", "0"))));
+                "file.delete.delay.ms", "0", "min.insync.replicas", "2", "min.acks", scenario.minAcks()))));
         cluster.controller.commit(records);
+        all.addAll(created);
         return created;
     }
 
     private void startWriters() {
-        OverloadSeed.Writers all = seed.writers();
-        for (int i = 0; i < all.count(); i++) {
-            PipeliningWriter.Load load = new PipeliningWriter.Load(all.acks().get(i % all.acks().size()),
-                    all.batchBytes(), all.bytesPerSecond() / all.count() / seed.leaders());
+        OverloadSeed.Writers heavyWriters = seed.writers();
+        for (int i = 0; i < heavyWriters.count(); i++) {
+            WriterLoad load = new WriterLoad(heavyWriters.acks().get(i % heavyWriters.acks().size()),
+                    heavyWriters.batchBytes(),
+                    heavyWriters.bytesPerSecond() / heavyWriters.count() / seed.leaders());
             for (int leader = 0; leader < seed.leaders(); leader++)
-                writers.add(new PipeliningWriter(cluster, ledBy(leader), load,
-                        random.fork("writer " + writers.size())));
+                startWriter(ledBy(leader), scenario.hasMixedClients() ? load.ofAnyClient(random) : load);
         }
     }
 
-    private List<StoredBatches> ledBy(int leader) {
-        return heavy.stream().filter(each -> each.leader.id == leader).toList();
+    PipeliningWriter startWriter(List<StoredBatches> partitions, WriterLoad load) {
+        writers.add(new PipeliningWriter(cluster, partitions, load, writers.size(),
+                random.fork("writer " + writers.size())));
+        return writers.getLast();
+    }
+
+    List<PipeliningWriter> writers() {
+        return List.copyOf(writers);
+    }
+
+    /** Returns the heavily written partitions that a broker has led at first. */
+    List<StoredBatches> ledBy(int leader) {
+        return heavy.stream().filter(each -> each.firstLeader == leader).toList();
     }
 
     /** Starts a writer of about 25 small batches a second to another topic of broker 0. */
@@ -137,13 +146,10 @@ final class OverloadWorld {
     }
 
     private PipeliningWriter startLightWriter(List<StoredBatches> partitions, int batchesPerSecond) {
-        writers.add(new PipeliningWriter(cluster, partitions,
-                new PipeliningWriter.Load(ProduceRequest.ALL, 200, 150L * batchesPerSecond),
-                random.fork("light")));
-        return writers.getLast();
+        return startWriter(partitions, new WriterLoad(ProduceRequest.ALL, 200, 150L * batchesPerSecond));
     }
 
-    /** Ends the check of unreplicated bytes: writers with acks 0 and 1 do not wait for followers that have stopped. */
+    /** Ends the check of unreplicated bytes: without {@code min.acks}, writers with acks 0 and 1 wait for no follower. */
     void allowBacklog() {
         isBacklogAllowed = true;
     }
@@ -159,8 +165,13 @@ final class OverloadWorld {
     void runFor(long ms) {
         for (long left = ms; left > 0; left -= STEP_MS) {
             cluster.runFor(Math.min(left, STEP_MS));
+            readLogs();
             check();
         }
+    }
+
+    private void readLogs() {
+        all.forEach(StoredBatches::readLog);
     }
 
     void await(String what, long limitMs, BooleanSupplier condition) {
@@ -181,6 +192,11 @@ final class OverloadWorld {
                     "a leader commits " + rate + " bytes a second instead of " + bytesPerSecond);
     }
 
+    /** Returns whether the brokers have read and answered all that the writers have to send. */
+    boolean isIdle() {
+        return writers.stream().allMatch(PipeliningWriter::isIdle);
+    }
+
     private long committedBytes() {
         return heavy.stream().mapToLong(StoredBatches::committedBytes).sum();
     }
@@ -189,28 +205,40 @@ final class OverloadWorld {
     void finish() {
         writers.forEach(PipeliningWriter::stop);
         await("all batches are stored and answered", CLIENT_TIMEOUT_MS,
-                () -> writers.stream().allMatch(PipeliningWriter::isIdle)
-                        && heavy.stream().allMatch(StoredBatches::isComplete)
-                        && light.getFirst().isComplete());
-        await("all logs are equal", CLIENT_TIMEOUT_MS, cluster::hasConverged);
-        for (PipeliningWriter each : writers) {
-            if (!each.failures().isEmpty())
-                throw new AssertionError(each + " has failed: " + each.failures().getFirst());
+                () -> isIdle() && all.stream()
+                        .flatMap(StoredBatches::missing).allMatch(each -> scenario.mayLose(each.writer().load)));
+        await("all logs are equal, and all request memory is free", CLIENT_TIMEOUT_MS, () -> cluster.hasConverged() && brokers.usedBytes() == 0);
+        all.forEach(StoredBatches::requireAcknowledgedAtTheirOffsets);
+        List<StoredBatches.Batch> duplicates = all.stream().flatMap(each -> each.duplicates().stream()).toList();
+        for (PipeliningWriter writer : writers) {
+            long bytes = duplicates.stream().filter(each -> each.writer().equals(writer))
+                    .mapToLong(StoredBatches.Batch::bytes).sum();
+            if (bytes > scenario.maxDuplicatedBytes(writer.load))
+                throw new AssertionError(bytes + " bytes of " + writer + " are stored twice");
+            if (!writer.failures().isEmpty() && !scenario.mayFail(writer.load))
+                throw new AssertionError(writer + " has failed: " + writer.failures().getFirst());
         }
-        if (brokers.usedBytes() > 0)
-            throw new AssertionError(brokers.usedBytes() + " bytes of request memory were not freed");
         cluster.faults.assertNothingBroken();
     }
 
     private void check() {
+        brokers.requireAnswersInTime();
+        cluster.brokers().forEach(this::checkDirty);
         for (PipeliningWriter each : writers) {
-            if (each.blockedMs() > CLIENT_TIMEOUT_MS)
+            if (each.blockedMs() > CLIENT_TIMEOUT_MS && !scenario.mayStarve(each.load))
                 throw new AssertionError(each + " has made no progress for " + each.blockedMs() + " ms");
         }
         if (brokers.usedBytes() > seed.memoryBytes())
             throw new AssertionError("requests take " + brokers.usedBytes() + " bytes of memory");
         for (int leader = 0; leader < seed.leaders() && !isBacklogAllowed; leader++)
             checkUnreplicated(ledBy(leader));
+    }
+
+    private void checkDirty(ClusterBroker broker) {
+        ClusterBroker.Incarnation process = broker.incarnation();
+        long bytes = process == null || process.ratedDirectory == null ? 0 : process.ratedDirectory.dirtyBytes();
+        if (bytes > WriteLimits.MIN_DIRTY_BYTES + DIRTY_EXCESS_BYTES + all.size() * UNCOUNTED_BYTES_PER_LOG)
+            throw new AssertionError("broker " + broker.id + " has " + bytes + " dirty bytes");
     }
 
     private void checkUnreplicated(List<StoredBatches> led) {

@@ -1,60 +1,100 @@
 package io.tidemark.broker.sim.load;
 
 import io.tidemark.broker.sim.ClusterBroker;
+import io.tidemark.broker.sim.ClusterWorld;
 import io.tidemark.broker.sim.SimulatedPartition;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** The batches of one partition, each with one record. Checks that its leader stores each of them once. */
+/** The batches of one partition, each with one record, and the offsets at which its leader's log has them. */
 final class StoredBatches {
-    /** A batch without its bytes, which are created only when a broker reads it. */
-    record Batch(StoredBatches target, int number, int bytes, int acks, long createdMs) {}
+    /** A batch without its bytes. Its record begins with its number. */
+    record Batch(StoredBatches target, int number, PipeliningWriter writer, int bytes, long createdMs) {}
 
     final SimulatedPartition partition;
-    final ClusterBroker leader;
-    private final BitSet stored = new BitSet();
+    final int firstLeader;
+    private final ClusterWorld world;
+    private final List<Batch> created = new ArrayList<>();
+    private final List<Batch> byOffset = new ArrayList<>();
 
     /** The bytes below each offset, so that no check depends on the product's own estimate. */
     private final List<Long> bytesBelow = new ArrayList<>(List.of(0L));
-    private int created;
 
-    StoredBatches(SimulatedPartition partition, ClusterBroker leader) {
+    private int leaderEpoch;
+    private int highWatermark;
+
+    StoredBatches(ClusterWorld world, SimulatedPartition partition, int firstLeader) {
+        this.world = world;
         this.partition = partition;
-        this.leader = leader;
+        this.firstLeader = firstLeader;
     }
 
-    Batch create(int bytes, int acks, long nowMs) {
-        return new Batch(this, created++, bytes, acks, nowMs);
+    Batch create(PipeliningWriter writer, int bytes, long nowMs) {
+        created.add(new Batch(this, created.size(), writer, bytes, nowMs));
+        return created.getLast();
     }
 
-    Partition replica() {
-        return Objects.requireNonNull(Objects.requireNonNull(leader.incarnation()).readable(partition.id()));
+    /** Returns the leader by the newest metadata, or -1. */
+    int leader() {
+        return partition.in(world.controller.image()).leader();
     }
 
-    /** Called when the leader has written a batch, or refused it. */
-    void recordsDone(Batch batch) {
-        if (replica().log().logEndOffset() < bytesBelow.size())
+    /** Reads what the leader has appended. Must be called before retention can delete it. */
+    void readLog() {
+        PartitionImage now = partition.in(world.controller.image());
+        ClusterBroker.Incarnation leader = now.hasLeader() ? world.broker(now.leader()).incarnation() : null;
+        Partition replica = leader == null ? null : leader.readable(partition.id());
+        if (replica == null || !replica.isLeader())
             return;
-        if (stored.get(batch.number))
-            throw new AssertionError(batch + " is stored twice");
-        stored.set(batch.number);
-        bytesBelow.add(bytesBelow.getLast() + batch.bytes);
+        PartitionLog log = replica.log();
+        if (now.leaderEpoch() != leaderEpoch) {
+            leaderEpoch = now.leaderEpoch();
+            byOffset.subList((int) log.logStartOffset(), byOffset.size()).clear();
+            bytesBelow.subList(byOffset.size() + 1, bytesBelow.size()).clear();
+        }
+        for (History.ObservedRecord each : History.records(log, byOffset.size(), log.logEndOffset())) {
+            if (each.offset() != byOffset.size())
+                throw new AssertionError(partition + " lacks offset " + byOffset.size());
+            byOffset.add(created.get(each.value()));
+            bytesBelow.add(bytesBelow.getLast() + byOffset.getLast().bytes);
+        }
+        highWatermark = (int) log.highWatermark();
     }
 
     long committedBytes() {
-        return bytesBelow.get((int) replica().log().highWatermark());
+        return bytesBelow.get(highWatermark);
     }
 
     long unreplicatedBytes() {
         return bytesBelow.getLast() - committedBytes();
     }
 
-    /** Returns whether the log has all batches that were created, and no others. */
-    boolean isComplete() {
-        return stored.cardinality() == created && replica().log().logEndOffset() == created;
+    /** Returns the batches that the log lacks. */
+    Stream<Batch> missing() {
+        BitSet stored = new BitSet();
+        byOffset.forEach(each -> stored.set(each.number));
+        return created.stream().filter(each -> !stored.get(each.number));
+    }
+
+    /** Returns each copy of a batch after its first. */
+    List<Batch> duplicates() {
+        Set<Integer> seen = new HashSet<>();
+        return byOffset.stream().filter(each -> !seen.add(each.number)).toList();
+    }
+
+    void requireAcknowledgedAtTheirOffsets() {
+        for (History.Acknowledged each : partition.history().acknowledged()) {
+            if (each.offset() >= byOffset.size() || byOffset.get((int) each.offset()).number != each.value())
+                throw new AssertionError(each + " of " + partition + " is lost");
+        }
     }
 
     @Override

@@ -1,150 +1,132 @@
 package io.tidemark.broker.sim.load;
 
-import io.tidemark.broker.net.frame.FrameReceiver;
-import io.tidemark.broker.net.memory.FrameMemory;
-import io.tidemark.broker.net.memory.FrameReservation;
+import io.tidemark.broker.net.EmbeddedSocket;
 import io.tidemark.broker.sim.ClusterBroker;
-import io.tidemark.broker.sim.load.StoredBatches.Batch;
-import io.tidemark.common.port.Clock;
-import io.tidemark.replication.flow.SimulatedWrite;
-import io.tidemark.replication.log.Batches;
-import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.record.AppendOrigin;
-import io.tidemark.replication.request.ProduceListener;
-import io.tidemark.replication.request.ProduceRequest;
-import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.broker.sim.ProduceFrames;
+import io.tidemark.broker.sim.ProducePath;
 import io.tidemark.sim.ConnectionEvents;
 import io.tidemark.sim.SimulatedConnection;
+import io.tidemark.sim.SimulatedHost;
+import io.tidemark.sim.SimulatedShard;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.Deque;
-import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
+import java.util.Queue;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 
-/**
- * A writer's connection at a broker. Models {@code ConnectionMemory} on the product's {@link FrameMemory}: a frame is
- * read once it has memory, and keeps that until its records are written. Responses keep the order of their requests.
- * Owned by the broker's first shard.
- */
+/** A writer's TCP connection to the {@link ProducePath} of a broker. Its window stays closed while the broker does not read. */
 final class WriterConnection implements ConnectionEvents {
-    static final int PORT = 9095;
+    private static final int FIRST_PORT = 9100;
 
-    /** Without logins, all clients and brokers are the same user. */
-    static final String USER = "ANONYMOUS";
-    static final int MAX_UNANSWERED = 64;
-    private static final int MAX_UNWRITTEN_BYTES = 1 << 20;
-    private static final int MAX_UNWRITTEN_BYTES_IF_SCARCE = 64 << 10;
-    private static final int REQUEST_TIMEOUT_MS = 30_000;
+    /** A simulated port belongs to one shard, so there are as many as any number of shards divides. */
+    private static final int PORTS = 12;
 
-    /** What the writer receives. */
-    sealed interface Reply {
-        /** TCP's update of the window: the broker has taken a frame from its socket. */
-        record Read(Batch batch) implements Reply {}
+    private static final int WINDOW_BYTES = 256 << 10;
+    private static final int SEGMENT_BYTES = 64 << 10;
 
-        record Answered(Batch batch, Errors error) implements Reply {}
+    /** The writer's callbacks. */
+    interface Writer {
+        void onRead(WriterConnection connection);
+
+        void onResponse(WriterConnection connection, PartitionProduceResponse response);
+
+        void onClosed(WriterConnection connection, String reason);
     }
 
-    private final class Request implements ProduceListener {
-        private final Batch batch;
-        private final @Nullable FrameReservation reservation;
-        private @Nullable Errors error;
-
-        Request(Batch batch, @Nullable FrameReservation reservation) {
-            this.batch = batch;
-            this.reservation = reservation;
-        }
-
-        @Override
-        public void recordsDone() {
-            batch.target().recordsDone(batch);
-            broker.first().execute(() -> {
-                if (reservation != null)
-                    reservation.release();
-                keptBytes -= batch.bytes();
-                read();
-            });
-        }
-
-        @Override
-        public void answered(ProduceResult result) {
-            broker.first().execute(() -> {
-                error = result.error();
-                respond();
-            });
-        }
-    }
+    private record WindowUpdate(int bytes) {}
 
     private final SimulatedConnection connection;
-    private final ClusterBroker.Incarnation broker;
-    private final FrameMemory memory;
-    private final Clock clock;
-    private final Deque<Batch> socket = new ArrayDeque<>();
-    private final Deque<Request> unanswered = new ArrayDeque<>();
-    private @Nullable FrameReservation next;
-    private long keptBytes;
-    private boolean isMemoryScarce;
+    private final Writer writer;
+    private final Queue<ByteBuffer> unsent = new ArrayDeque<>();
+    private int unreadBytes;
 
-    WriterConnection(SimulatedConnection connection, ClusterBroker.Incarnation broker, FrameMemory memory,
-            Clock clock) {
-        this.connection = connection;
-        this.broker = broker;
-        this.memory = memory;
-        this.clock = clock;
+    /** @param number chooses the broker's shard */
+    WriterConnection(SimulatedShard shard, SimulatedHost from, SimulatedHost to, int number, Writer writer) {
+        this.writer = writer;
+        connection = from.connect(shard, to, FIRST_PORT + number % PORTS, this);
+    }
+
+    /** Accepts the connections of writers to a broker's process. */
+    static void accept(ClusterBroker.Incarnation incarnation, ProducePath path) {
+        for (int i = 0; i < PORTS; i++) {
+            SimulatedShard shard = incarnation.shards.get(i % incarnation.shards.size());
+            incarnation.broker().host.listen(FIRST_PORT + i, shard, connection -> serve(
+                    path.accept(shard, new ClientEnd(connection))));
+        }
+    }
+
+    private static ConnectionEvents serve(EmbeddedSocket socket) {
+        return new ConnectionEvents() {
+            @Override
+            public void onMessage(Object message) {
+                socket.receive((ByteBuffer) message);
+            }
+
+            @Override
+            public void onClosed(String reason) {
+                socket.reset();
+            }
+        };
+    }
+
+    private record ClientEnd(SimulatedConnection connection) implements EmbeddedSocket.RemoteEnd {
+        @Override
+        public void onRead(int bytes) {
+            connection.send(new WindowUpdate(bytes));
+        }
+
+        @Override
+        public void onResponse(ByteBuffer frame) {
+            connection.send(frame);
+        }
+
+        @Override
+        public void onClosed() {
+            connection.close();
+        }
+    }
+
+    boolean isWritable() {
+        return unreadBytes < WINDOW_BYTES;
+    }
+
+    /** Returns whether the broker has read everything. */
+    boolean isDrained() {
+        return unreadBytes == 0;
+    }
+
+    void send(ByteBuffer frame) {
+        unsent.add(frame);
+        transmit();
+    }
+
+    private void transmit() {
+        while (!unsent.isEmpty() && isWritable()) {
+            ByteBuffer first = unsent.element();
+            int bytes = Math.min(first.remaining(), SEGMENT_BYTES);
+            connection.send(first.slice(first.position(), bytes), bytes);
+            unreadBytes += bytes;
+            if (!first.position(first.position() + bytes).hasRemaining())
+                unsent.remove();
+        }
+    }
+
+    void close() {
+        connection.close();
     }
 
     @Override
     public void onMessage(Object message) {
-        socket.add((Batch) message);
-        read();
+        if (message instanceof WindowUpdate(int bytes)) {
+            unreadBytes -= bytes;
+            transmit();
+            writer.onRead(this);
+        } else {
+            writer.onResponse(this, ProduceFrames.response((ByteBuffer) message));
+        }
     }
 
     @Override
     public void onClosed(String reason) {
-        socket.clear();
-        if (next != null)
-            next.release();
-        next = null;
-    }
-
-    private void read() {
-        while (!socket.isEmpty() && unanswered.size() < MAX_UNANSWERED && reserve(socket.element().bytes())) {
-            Request request = new Request(socket.remove(), next);
-            if (next != null)
-                isMemoryScarce = next.isMemoryScarce();
-            next = null;
-            keptBytes += request.batch.bytes();
-            unanswered.add(request);
-            connection.send(new Reply.Read(request.batch));
-            broker.replicas.of(request.batch.target().partition.id().topicPartition()).shard()
-                    .execute(() -> admit(request));
-        }
-    }
-
-    /** Requests the memory for the next frame if it needs any, and returns whether it may be read. */
-    private boolean reserve(int bytes) {
-        boolean isFull = keptBytes >= (isMemoryScarce ? MAX_UNWRITTEN_BYTES_IF_SCARCE : MAX_UNWRITTEN_BYTES);
-        if (next == null && !isFull && keptBytes + bytes > FrameReceiver.FIRST_BUFFER_BYTES)
-            next = memory.reserve(broker.first(), broker.first(), USER, bytes, true, this::read);
-        return next == null ? !isFull : next.isGranted();
-    }
-
-    private void admit(Request request) {
-        Partition partition = request.batch.target().replica();
-        ProduceRequest produce = new ProduceRequest(
-                Batches.of(clock.wallMs(), new byte[request.batch.bytes()]),
-                AppendOrigin.CLIENT, request.batch.acks(), REQUEST_TIMEOUT_MS, ProduceRequest.ANY_EPOCH,
-                request);
-        partition.admit(new SimulatedWrite(partition, produce, () -> !connection.isLive(), this));
-    }
-
-    private void respond() {
-        while (!unanswered.isEmpty()) {
-            Errors error = unanswered.element().error;
-            if (error == null)
-                break;
-            Batch batch = unanswered.remove().batch;
-            if (batch.acks() != 0)
-                connection.send(new Reply.Answered(batch, error));
-        }
-        read();
+        writer.onClosed(this, reason);
     }
 }

@@ -1,10 +1,8 @@
 package io.tidemark.common.port.write;
 
-import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,18 +34,18 @@ final class PacedDirectory implements DirectoryWrites {
      * @param hasSiblings whether there are other directories, whose flushes must not wait for this one
      */
     PacedDirectory(String name, Disk disk, DirtyBytes dirtyBytes, List<? extends Shard> shards,
-            boolean hasSiblings, WriteLimits limits, Clock clock, FaultHandler faults) {
+            boolean hasSiblings, WriteLimits limits, Clock clock, DiskThreads threads) {
         this.disk = disk;
         writeBack = new WriteBack(disk, clock,
-                new BoundedPool(name + "-write-back", WriteBack.THREADS, WriteBack.THREADS, faults),
+                threads.pool(name + "-write-back", WriteBack.THREADS, WriteBack.THREADS),
                 dirtyBytes, this::failed);
         queues = shards.stream().filter(_ -> limits.isQueued())
                 .map(shard -> new WriteQueue(shard, clock,
-                        new BoundedPool(name + "-write-" + shard, 1, WriteQueue.MAX_WRITES, faults), limits,
+                        threads.pool(name + "-write-" + shard, 1, WriteQueue.MAX_WRITES), limits,
                          this::failed))
                 .toList();
         ownFlushThreads = hasSiblings
-                ? new BoundedPool(name + "-flush", limits.flushThreads(), MAX_WAITING_FLUSHES, faults) : null;
+                ? threads.pool(name + "-flush", limits.flushThreads(), MAX_WAITING_FLUSHES) : null;
         awaitedFlushes = new PendingWork(clock);
     }
 

@@ -29,16 +29,22 @@ public final class PacedDisk extends ForwardingDisk {
 
     public PacedDisk(Disk disk, List<Path> paths, List<? extends Shard> shards, WriteLimits limits,
             Clock clock, FaultHandler faults) {
+        this(disk, paths, shards, limits, clock,
+                (name, threads, maxWaiting) -> new BoundedPool(name, threads, maxWaiting, faults));
+    }
+
+    public PacedDisk(Disk disk, List<Path> paths, List<? extends Shard> shards, WriteLimits limits,
+            Clock clock, DiskThreads threads) {
         super(disk);
         AtomicLong allDirtyBytes = new AtomicLong();
         for (Path each : paths) {
             String name = "dir-" + directories.size();
             DirtyBytes dirtyBytes = new DirtyBytes(limits.maxDirtyBytes(), allDirtyBytes,
                     () -> limits.mayBorrow() ? disk.dirtyLimits(each) : DirtyLimits.UNKNOWN,
-                    new BoundedPool(name + "-dirty-limits", 1, 1, faults), clock);
+                    threads.pool(name + "-dirty-limits", 1, 1), clock);
             directories.put(each.toAbsolutePath().normalize(),
                     new PacedDirectory(name, disk, dirtyBytes, shards, paths.size() > 1, limits, clock,
-                            faults));
+                            threads));
         }
     }
 

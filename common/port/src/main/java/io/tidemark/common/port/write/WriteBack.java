@@ -112,12 +112,13 @@ final class WriteBack {
             threads.execute(this::work);
     }
 
+    /** Writes one piece in each task, so that a simulation can let time pass between them. */
     private void work() {
-        while (excessBytes() > 0) {
-            DirtyTail oldest = tails.poll();
-            if (oldest == null)
-                break;
+        DirtyTail oldest = excessBytes() > 0 ? tails.poll() : null;
+        if (oldest != null) {
             takePiece(oldest);
+            threads.execute(this::work);
+            return;
         }
         workers.decrementAndGet();
         startWorker();

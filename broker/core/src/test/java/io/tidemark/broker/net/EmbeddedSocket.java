@@ -1,0 +1,181 @@
+package io.tidemark.broker.net;
+
+import io.netty.buffer.AbstractByteBufAllocator;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.tidemark.broker.net.affinity.MovePolicy;
+import io.tidemark.broker.net.affinity.ShardAffinity;
+import io.tidemark.broker.net.frame.FrameBufferAllocator;
+import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.wire.WireLimits;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * The socket under a {@link ClientConnection} in a simulation. Received bytes stay in it while the connection does not
+ * read. It takes every response at once. Owned by the connection's shard.
+ */
+public final class EmbeddedSocket {
+    /** The client's side. Called on the connection's shard. */
+    public interface RemoteEnd {
+        /** The connection has taken bytes from the socket, so TCP would open its window. */
+        void onRead(int bytes);
+
+        /** @param frame without its length */
+        void onResponse(ByteBuffer frame);
+
+        void onClosed();
+    }
+
+    /** As Netty's default. */
+    private static final int READS_PER_TURN = 16;
+
+    /** The garbage collector frees these buffers, since a process that crashes releases none. */
+    private static final class CollectedBuffers extends AbstractByteBufAllocator {
+        @Override
+        protected ByteBuf newHeapBuffer(int capacity, int maxCapacity) {
+            return Unpooled.buffer(capacity, maxCapacity);
+        }
+
+        @Override
+        protected ByteBuf newDirectBuffer(int capacity, int maxCapacity) {
+            return Unpooled.wrappedBuffer(ByteBuffer.allocateDirect(capacity)).clear();
+        }
+
+        @Override
+        public ByteBuf directBuffer(int capacity, int maxCapacity) {
+            return newDirectBuffer(capacity, maxCapacity);
+        }
+
+        @Override
+        public boolean isDirectBufferPooled() {
+            return false;
+        }
+    }
+
+    private final class ShardChannel extends EmbeddedChannel {
+        ShardChannel() {
+            super(/* register= */ false, /* hasDisconnect= */ false);
+        }
+
+        @Override
+        protected void doBeginRead() {
+            readSoon();
+        }
+
+        @Override
+        protected void handleOutboundMessage(Object bytes) {
+            transmit((ByteBuf) bytes);
+        }
+
+        @Override
+        protected void doClose() throws Exception {
+            super.doClose();
+            client.onClosed();
+        }
+    }
+
+    private final Shard shard;
+    private final RemoteEnd client;
+    private final EmbeddedChannel channel = new ShardChannel();
+    private final FrameBufferAllocator buffers;
+    private final ClientConnection connection;
+    private final Queue<ByteBuffer> unread = new ArrayDeque<>();
+    private final ByteBuf written = Unpooled.buffer();
+    private boolean isReadScheduled;
+
+    @SuppressWarnings("NullAway") // A connection moves only between event loops, so the affinity needs no host.
+    EmbeddedSocket(Shard shard, ListenerContext context, RemoteEnd client) {
+        this.shard = shard;
+        this.client = client;
+        channel.config().setAllocator(new CollectedBuffers())
+                .setMessageSizeEstimator(ResponseSizeEstimator.INSTANCE);
+        FrameReceiver receiver = new FrameReceiver(channel.alloc(),
+                WireLimits.REQUESTS.withMaxFrameBytes(context.limits().maxFrameBytes()));
+        buffers = new FrameBufferAllocator(receiver);
+        connection = new ClientConnection(channel, shard,
+                new ShardAffinity(null, new MovePolicy(_ -> 0), context.clock()), context, receiver);
+        channel.pipeline().addLast(connection);
+        try {
+            channel.register();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Adds bytes that have arrived from the client. */
+    public void receive(ByteBuffer bytes) {
+        unread.add(bytes.duplicate());
+        readSoon();
+    }
+
+    /** Resets the connection: what has not been read is lost. */
+    @SuppressWarnings("FutureReturnValueIgnored") // It is complete on return.
+    public void reset() {
+        unread.clear();
+        channel.close();
+    }
+
+    private boolean mayRead() {
+        return !unread.isEmpty() && channel.isOpen() && channel.config().isAutoRead();
+    }
+
+    private void readSoon() {
+        if (isReadScheduled || !mayRead())
+            return;
+        isReadScheduled = true;
+        shard.execute(this::read);
+    }
+
+    /** Calls the connection directly: the pipeline would catch the errors that are to fail the simulation. */
+    private void read() {
+        isReadScheduled = false;
+        ChannelHandlerContext context = channel.pipeline().firstContext();
+        int bytes = 0;
+        for (int i = 0; i < READS_PER_TURN && mayRead(); i++) {
+            ByteBuf room = nextBuffer();
+            bytes += fill(room);
+            connection.channelRead(context, room);
+        }
+        if (bytes == 0)
+            return;
+        connection.channelReadComplete(context);
+        client.onRead(bytes);
+        readSoon();
+    }
+
+    @SuppressWarnings("deprecation") // Netty offers no other type of handle.
+    private ByteBuf nextBuffer() {
+        RecvByteBufAllocator.Handle handle = buffers.newHandle();
+        return handle.allocate(channel.alloc());
+    }
+
+    private int fill(ByteBuf room) {
+        int start = room.writerIndex();
+        while (room.isWritable() && !unread.isEmpty()) {
+            ByteBuffer first = unread.element();
+            int bytes = Math.min(first.remaining(), room.writableBytes());
+            room.writeBytes(first.slice(first.position(), bytes));
+            if (!first.position(first.position() + bytes).hasRemaining())
+                unread.remove();
+        }
+        return room.writerIndex() - start;
+    }
+
+    private void transmit(ByteBuf bytes) {
+        written.writeBytes(bytes);
+        bytes.release();
+        while (written.readableBytes() >= Integer.BYTES
+                && written.readableBytes() >= Integer.BYTES + written.getInt(written.readerIndex())) {
+            byte[] frame = new byte[written.readInt()];
+            written.readBytes(frame);
+            client.onResponse(ByteBuffer.wrap(frame));
+        }
+        written.discardReadBytes();
+    }
+}

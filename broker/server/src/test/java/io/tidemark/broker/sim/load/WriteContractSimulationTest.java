@@ -1,0 +1,54 @@
+package io.tidemark.broker.sim.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.sim.QuietLogging;
+import io.tidemark.sim.Seeds;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Under load, each value of {@code acks} keeps its promise for any mix of clients. The campaign is {@code overload}. */
+@ExtendWith(QuietLogging.class)
+class WriteContractSimulationTest {
+    @Test
+    void withMinAcksTheBacklogOfAnyClientsIsBounded() {
+        Seeds.forEach("overload", 4, 300, new ContractScenarios.MixedClients()::accept);
+    }
+
+    @Test
+    void withMinAcksALeadersCrashLosesNothingAcknowledged() {
+        Seeds.forEach("overload", 4, 100, new ContractScenarios.LeaderCrash()::accept);
+    }
+
+    @Test
+    void handoverStoresNoBatchTwice() {
+        Seeds.forEach("overload", 3, 100, new ContractScenarios.Handover()::accept);
+    }
+
+    @Test
+    void withoutMinAcksWritersThatOutrunTheFollowersAreNotHeldBack() {
+        Seeds.forEach("overload", 2, 100, new ContractScenarios.OutrunFollowers()::accept);
+    }
+
+    @Test
+    void behindABacklogAWriteWithAcksAllSucceedsOrFailsBeforeItsAppend() {
+        Seeds.forEach("overload", 2, 100, new ContractScenarios.BehindBacklog()::accept);
+    }
+
+    @Test
+    void writesWaitForTheLogsOfANewTopic() {
+        Seeds.forEach("overload", 2, 100, new ContractScenarios.NewTopic()::accept);
+    }
+
+    @Test
+    void connectionsShareASlowDiskByBytes() {
+        Seeds.forEach("overload", 4, 100, new SlowDisks()::accept);
+    }
+
+    @Test
+    void seedRepeatsItsRun() {
+        for (OverloadScenario each : List.of(new ContractScenarios.LeaderCrash(), new SlowDisks()))
+            assertThat(each.fingerprintOf(1)).isEqualTo(each.fingerprintOf(1));
+    }
+}

@@ -15,9 +15,15 @@ final class ReplicationWindow {
     /** The largest window, borrowed bytes included: one of a follower's largest fetches in flight, and the next one. */
     static final long MAX_BYTES = 32L << 20;
 
+    private static final int WINDOWS_PER_SUSTAINED_PERIOD = 20;
+
     private final SharedWindow shared;
     private final BooleanSupplier isAwaitingTransfers;
     private final RecentBytes replicated;
+
+    /** The same over a longer time: one large fetch can make the followers seem several times as fast as they are. */
+    private final RecentBytes sustained;
+
     private long unreplicatedBytes;
     private long borrowedBytes;
 
@@ -37,6 +43,7 @@ final class ReplicationWindow {
         this.shared = shared;
         this.isAwaitingTransfers = isAwaitingTransfers;
         replicated = new RecentBytes(shared.limits().windowMs(), shared.nowMs());
+        sustained = new RecentBytes(WINDOWS_PER_SUSTAINED_PERIOD * shared.limits().windowMs(), shared.nowMs());
     }
 
     long unreplicatedBytes() {
@@ -58,7 +65,8 @@ final class ReplicationWindow {
         if (bytes > creditBytes)
             return false;
         long nowMs = shared.nowMs();
-        double bytesPerMs = replicated.get(nowMs) / (double) shared.limits().windowMs();
+        double bytesPerMs = Math.min(replicated.get(nowMs), sustained.get(nowMs) / (double) WINDOWS_PER_SUSTAINED_PERIOD)
+                / shared.limits().windowMs();
         return unreplicatedBytes <= bytesPerMs * (deadlineMs - nowMs);
     }
 
@@ -119,6 +127,7 @@ final class ReplicationWindow {
         long recentBytes = bytes * windowMs / Math.max(windowMs, nowMs - progressMs);
         progressMs = nowMs;
         replicated.add(recentBytes, nowMs);
+        sustained.add(bytes, nowMs);
         shared.replicated(recentBytes, nowMs);
         wasBypassed = isOutrun();
         updateBorrowed(nowMs);

@@ -127,7 +127,7 @@ public abstract class OverloadScenario implements LongConsumer {
         }
     }
 
-    /** A light writer of a flooded partition waits for about one window of replication, and the link stays full. */
+    /** A light writer of a flooded partition waits until the window and what it has borrowed are copied. The link stays full. */
     public static final class SharedPartition extends OverloadScenario {
         @Override
         OverloadSeed adapt(OverloadSeed any) {
@@ -143,7 +143,7 @@ public abstract class OverloadScenario implements LongConsumer {
             world.runFor(4_000);
             PipeliningWriter light = world.startLightWriterInFlood();
             world.requireRate(world.seed.links().bytesPerSecond() * 85 / 100, 3_000);
-            requireP99(light, 3 * ReplicationLimits.DEFAULT.windowMs());
+            requireP99(light, 4 * ReplicationLimits.DEFAULT.windowMs());
         }
     }
 

@@ -25,7 +25,7 @@ class OverloadSimulationTest {
     }
 
     @Test
-    void lightWriterOfAFloodedPartitionStaysFast() {
+    void lightWriterOfAFloodedPartitionWaitsOnlyForTheWindow() {
         Seeds.forEach("overload", 2, 20, new OverloadScenario.SharedPartition()::accept);
     }
 

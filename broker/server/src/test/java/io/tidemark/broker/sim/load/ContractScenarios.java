@@ -205,7 +205,7 @@ public final class ContractScenarios {
     }
 
     /**
-     * A burst with acks=1 leaves a backlog of seven seconds, which then hardly shrinks. No follower leaves. Writers with
+     * A burst with acks=1 leaves a backlog of seven seconds, which then shrinks slowly. No follower leaves. Writers with
      * acks=all get through if their timeout is long enough, and otherwise fail before the append.
      */
     public static final class BehindBacklog extends WithoutMinAcks {
@@ -225,7 +225,7 @@ public final class ContractScenarios {
             PipeliningWriter flood = world.startWriter(world.ledBy(0),
                     new WriterLoad(1, 100_000, 8 * LINK_BYTES_PER_SECOND));
             world.runFor(1_000);
-            flood.setRate(LINK_BYTES_PER_SECOND * 9 / 10);
+            flood.setRate(LINK_BYTES_PER_SECOND * 8 / 10);
             WriterLoad light = new WriterLoad(ALL, 200, 500);
             if (world.seed.seed() % 2 == 0) {
                 PipeliningWriter patient = world.startWriter(world.ledBy(0), light);

@@ -3,7 +3,9 @@ package io.tidemark.broker.sim.mutation;
 import io.tidemark.broker.group.classic.GroupSeedRunner;
 import io.tidemark.broker.sim.SeedRunner;
 import io.tidemark.broker.sim.ShareStateWriters;
+import io.tidemark.broker.sim.load.ContractScenarios;
 import io.tidemark.broker.sim.load.OverloadScenario;
+import io.tidemark.broker.sim.load.SlowDisks;
 import io.tidemark.sim.mutation.Mutation;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,8 @@ public final class ClusterMutations {
     private static final String PARTITION = "io.tidemark.replication.partition.";
     private static final String ISR = "io.tidemark.replication.isr.";
     private static final String REPLICA = "io.tidemark.replication.replica.";
+    private static final String FLOW = "io.tidemark.replication.flow.";
+    private static final String RECORDS = "io.tidemark.broker.api.records.";
     private static final String TIER = "io.tidemark.replication.tier.";
     private static final String PRODUCER = "io.tidemark.replication.producer.";
     private static final String TRANSACTIONS = "io.tidemark.broker.transaction.coordinator.";
@@ -105,13 +109,49 @@ public final class ClusterMutations {
                     "follower.isOneFetchBehind(nowMs, quickLagMs)", "false"),
             new Mutation("under load, a follower outside the ISR never gains on the writers",
                     OverloadScenario.CatchUp.class, 0, "io.tidemark.replication.flow.CatchUpPace",
-                    "if (!isNeeded)", "if (true)"),
+                    "if (!shared.isSaturated() || copied == 0", "if (true || copied == 0"),
             new Mutation("under load, a slow follower throttles the writers for ever",
                     OverloadScenario.SlowFollower.class, 0, ISR + "IsrPolicy",
                     "followers.isSlow(follower, isr, nowMs)", "false"),
             new Mutation("under load, a light writer waits behind the records of heavy ones",
                     OverloadScenario.LightWriter.class, 0, "io.tidemark.broker.follow.ShardFetchers",
                     "bulk.isConnected()", "false"));
+
+    private static final List<Mutation> OF_WRITES = List.of(
+            new Mutation("a write waits at the gate beyond its timeout", ContractScenarios.BehindBacklog.class, 1,
+                    FLOW + "WriteGate", "write.isAbandoned() || write.deadlineMs() <= shared.nowMs()",
+                    "write.isAbandoned()"),
+            new Mutation("min.acks has no effect", ContractScenarios.LeaderCrash.class, 0,
+                    RECORDS + "ProduceApi", "append.requireAllAcks();", "append.acks();"),
+            new Mutation("a write with acks=1 waits for the window", ContractScenarios.OutrunFollowers.class, 0,
+                    RECORDS + "ClientWrite", "return append.acks() == ProduceRequest.ALL;", "return true;"),
+            new Mutation("a backlog gives no credit to writes with acks=all", ContractScenarios.BehindBacklog.class,
+                    0, FLOW + "ReplicationWindow", "if (bytes > creditBytes)", "if (true)"),
+            new Mutation("a write joins a backlog that outlasts its timeout", ContractScenarios.BehindBacklog.class,
+                    1, FLOW + "ReplicationWindow", "return unreplicatedBytes <= bytesPerMs * (deadlineMs - nowMs);",
+                    "return true;"),
+            new Mutation("a write joins a backlog because of one large fetch",
+                    ContractScenarios.OutrunFollowers.class, 1, FLOW + "ReplicationWindow",
+                    "sustained.add(bytes, nowMs);", "sustained.add(100 * bytes, nowMs);"),
+            new Mutation("the shared window lends without a limit", OverloadScenario.Saturation.class, 1,
+                    FLOW + "SharedWindow", "if (lentBytes < leastBytes)", "if (true)"),
+            new Mutation("the shared window lends nothing", OverloadScenario.Saturation.class, 1,
+                    FLOW + "ReplicationWindow", "return unreplicatedBytes < MAX_BYTES &&", "return false &&"),
+            new Mutation("a connection has any number of bytes in doubt", ContractScenarios.LeaderCrash.class, 0,
+                    "io.tidemark.broker.net.BytesInDoubt", "return unansweredBytes > 0 &&", "return false &&"),
+            new Mutation("a replaced leader does not ask its successor about writes in doubt",
+                    ContractScenarios.Handover.class, 0, RECORDS + "InDoubtWrites",
+                    "if (writes.size() < MAX_WRITES", "if (false"),
+            new Mutation("a write does not wait for the log of a new topic", ContractScenarios.NewTopic.class, 0,
+                    "io.tidemark.broker.replica.LogWaiters", "if (!isExpected.test(partition))", "if (true)"),
+            new Mutation("writers do not take turns at a slow disk", SlowDisks.class, 0, REPLICA + "DiskTurns",
+                    "return owedBytes <= BURST_BYTES ?", "return true ?"),
+            new Mutation("each partition has its own turn at a slow disk", SlowDisks.class, 0,
+                    REPLICA + "LocalReplica",
+                    Map.of("delayMs(writes(), writer)", "delayMs(writes(), id)", "charge(writes(), writer, bytes)",
+                            "charge(writes(), id, bytes)")),
+            new Mutation("dirty bytes have no limit", SlowDisks.class, 0, "io.tidemark.common.port.write.WriteBack",
+                    "if (roomBytes >= shareBytes / 2)", "if (true)"));
 
     private static final List<Mutation> OF_TRANSACTIONS = List.of(
             new Mutation("a late end of a transaction ends the next one (KAFKA-17754)",
@@ -181,7 +221,7 @@ public final class ClusterMutations {
                     "found.commonWith(epochs, epochStartOffset, endOffset)", "RemoteLog.EMPTY"));
 
     static final List<Mutation> ALL = Stream
-            .of(OF_REPLICATION, OF_OVERLOAD, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE,
+            .of(OF_REPLICATION, OF_OVERLOAD, OF_WRITES, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE,
                     MirrorMutations.ALL)
             .flatMap(List::stream).toList();
 

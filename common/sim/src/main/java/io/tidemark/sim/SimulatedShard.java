@@ -22,6 +22,7 @@ public final class SimulatedShard implements Shard {
     private final String name;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private State state = State.RUNNING;
+    private long completedTasks;
 
     /** The shard's index in the scheduler's list of runnable shards; -1 if it is not runnable. */
     int runnableIndex = -1;
@@ -104,6 +105,11 @@ public final class SimulatedShard implements Shard {
         return state == State.DEAD;
     }
 
+    /** Returns how many tasks and timers have run. */
+    public long completedTasks() {
+        return completedTasks;
+    }
+
     /** Runs the first task. */
     void step() {
         Runnable task = tasks.remove();
@@ -111,6 +117,7 @@ public final class SimulatedShard implements Shard {
             scheduler.notRunnable(this);
         try {
             task.run();
+            completedTasks++;
         } catch (SimulatedCrash crash) {
             process.crash();
         } catch (RuntimeException | Error e) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.cluster.AlterReplicaLogDirsApi;
 import io.tidemark.broker.api.cluster.DescribeLogDirsApi;
 import io.tidemark.broker.balance.LoadReporter;
@@ -128,8 +129,12 @@ final class ReplicaService implements BrokerService {
 
     private void propose(AlterPartitionRequestData request,
             Consumer<Outcome<AlterPartitionResponseData>> callback) {
-        context.forwarding().forward(ApiKeys.ALTER_PARTITION, ApiKeys.ALTER_PARTITION.latestVersion(),
-                request,
+        propose(context.forwarding(), request, callback);
+    }
+
+    static void propose(Forwarding forwarding, AlterPartitionRequestData request,
+            Consumer<Outcome<AlterPartitionResponseData>> callback) {
+        forwarding.forward(ApiKeys.ALTER_PARTITION, ApiKeys.ALTER_PARTITION.latestVersion(), request,
                 PRINCIPAL, PROPOSAL_TIMEOUT_MS,
                 outcome -> callback.accept(outcome.map(AlterPartitionResponseData.class::cast)));
     }

@@ -27,6 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -56,7 +59,8 @@ final class StallMonitor implements StallSource {
     private final LogStore store;
     private final PendingOpenings openings;
     private final MetadataCache images;
-    private final ClientNetwork network;
+    private final Consumer<Boolean> onAnyShardStuck;
+    private final Consumer<ClientEviction> evict;
     private final DelayAllowance delays;
     private final DiskProbe probe;
     private final AtomicInteger undrained = new AtomicInteger();
@@ -64,22 +68,31 @@ final class StallMonitor implements StallSource {
     private final AtomicInteger evictions = new AtomicInteger();
 
     StallMonitor(NodeEnvironment environment, StuckShardDetector shards, LogStore store,
-            PendingOpenings openings, MetadataCache images,
-            ClientNetwork network) {
-        this.clock = environment.clock();
+            PendingOpenings openings, MetadataCache images, ClientNetwork network) {
+        this(environment.clock(), shards, store, openings, images,
+                onDelay -> new DiskProbe(environment.disk(), store.directories(), environment.clock(),
+                        new BoundedPool("disk-probe", 1, 1, environment.faults()), onDelay),
+                network::setAnyShardStuck, network::evict);
+    }
+
+    /** @param newProbe creates the probe, given the listener for its delays */
+    StallMonitor(Clock clock, StuckShardDetector shards, LogStore store, PendingOpenings openings,
+            MetadataCache images, Function<LongConsumer, DiskProbe> newProbe, Consumer<Boolean> onAnyShardStuck,
+            Consumer<ClientEviction> evict) {
+        this.clock = clock;
         this.shards = shards;
         this.store = store;
         this.openings = openings;
         this.images = images;
-        this.network = network;
+        this.onAnyShardStuck = onAnyShardStuck;
+        this.evict = evict;
         delays = new DelayAllowance(clock, MAX_DELAY_MS, DELAY_HALF_LIFE_MS);
-        probe = new DiskProbe(environment.disk(), store.directories(), clock,
-                new BoundedPool("disk-probe", 1, 1, environment.faults()), delays::observe);
+        probe = newProbe.apply(delays::observe);
     }
 
     /** Checks the shards from now on. Heartbeats would not do, since they pause while no controller responds. */
     void watchShards(Shard own) {
-        network.setAnyShardStuck(shards.check() > 0);
+        onAnyShardStuck.accept(shards.check() > 0);
         images.setReplacedWhileStuck(evictions.get() > 0);
         own.schedule(CHECK_INTERVAL_MS, () -> watchShards(own));
     }
@@ -175,8 +188,8 @@ final class StallMonitor implements StallSource {
         if (!images.isReplacedWhileStuck())
             LOG.warn("Closing all connections, since other brokers have taken over");
         images.setReplacedWhileStuck(true);
-        network.setAnyShardStuck(true);
-        network.evict(new ClientEviction(shards::isStuck));
+        onAnyShardStuck.accept(true);
+        evict.accept(new ClientEviction(shards::isStuck));
         evictions.incrementAndGet();
         shards.whenDrained(evictions::decrementAndGet);
     }

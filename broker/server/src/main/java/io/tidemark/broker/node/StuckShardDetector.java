@@ -3,8 +3,10 @@ package io.tidemark.broker.node;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.Shard;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,8 @@ final class StuckShardDetector {
     private static final Logger LOG = LoggerFactory.getLogger(StuckShardDetector.class);
 
     private final class Watched {
-        private final EventLoopShard shard;
+        private final Shard shard;
+        private final LongSupplier completedTasks;
         private volatile @Nullable Thread thread;
         private long tasksBeforeProbe = -1;
         private long probedMs;
@@ -38,15 +41,16 @@ final class StuckShardDetector {
         private long ranMs;
         private boolean hasWarned;
 
-        Watched(EventLoopShard shard) {
+        Watched(Shard shard, LongSupplier completedTasks) {
             this.shard = shard;
+            this.completedTasks = completedTasks;
             shard.dispatch(() -> thread = Thread.currentThread(), () -> {});
         }
 
         long check(long nowMs) {
             Thread running = thread;
             long usedNanos = running == null ? -1 : cpuTime.applyAsLong(running);
-            if (shard.completedTasks() != tasksBeforeProbe)
+            if (completedTasks.getAsLong() != tasksBeforeProbe)
                 probe(nowMs);
             else if (usedNanos != cpuNanos && nowMs - probedMs < MAX_TASK_MS)
                 ranMs = nowMs;
@@ -60,7 +64,7 @@ final class StuckShardDetector {
 
         /** Gives the shard a task, so that it completes one even if it is idle. */
         private void probe(long nowMs) {
-            tasksBeforeProbe = shard.completedTasks();
+            tasksBeforeProbe = completedTasks.getAsLong();
             probedMs = nowMs;
             ranMs = nowMs;
             hasWarned = false;
@@ -68,7 +72,7 @@ final class StuckShardDetector {
         }
 
         long stuckMs(long nowMs) {
-            return shard.completedTasks() == tasksBeforeProbe && nowMs - ranMs >= MIN_STUCK_MS ? nowMs - ranMs
+            return completedTasks.getAsLong() == tasksBeforeProbe && nowMs - ranMs >= MIN_STUCK_MS ? nowMs - ranMs
                     : 0;
         }
 
@@ -85,9 +89,15 @@ final class StuckShardDetector {
     private final ToLongFunction<Thread> cpuTime;
 
     StuckShardDetector(List<EventLoopShard> shards, Clock clock, ToLongFunction<Thread> cpuTime) {
+        this(shards, EventLoopShard::completedTasks, clock, cpuTime);
+    }
+
+    <S extends Shard> StuckShardDetector(List<S> shards, ToLongFunction<S> completedTasks, Clock clock,
+            ToLongFunction<Thread> cpuTime) {
         this.clock = clock;
         this.cpuTime = cpuTime;
-        this.shards = shards.stream().map(Watched::new).toList();
+        this.shards = shards.stream().map(each -> new Watched(each, () -> completedTasks.applyAsLong(each)))
+                .toList();
     }
 
     /** Returns the longest time for which a shard has been stuck, as far as earlier calls have seen; 0 if none is. */
@@ -98,7 +108,7 @@ final class StuckShardDetector {
         return stuckMs;
     }
 
-    boolean isStuck(EventLoopShard shard) {
+    boolean isStuck(Shard shard) {
         return shards.stream()
                 .anyMatch(each -> each.shard.equals(shard) && each.stuckMs(clock.monotonicMs()) > 0);
     }

@@ -1,0 +1,23 @@
+package io.tidemark.broker.sim.failover;
+
+import io.tidemark.sim.SeededRandomness;
+
+/**
+ * The configuration of a simulated cluster.
+ *
+ * @param directories the number of log directories of each broker
+ * @param hasQueuedWrites false if a disk that hangs stops the shards that write to it
+ * @param ofControllers lines of the controllers' files
+ * @param ofBrokers lines of the brokers' files
+ */
+record FailoverSetup(int directories, boolean hasQueuedWrites, String ofControllers, String ofBrokers) {
+    /** Returns the product's default times, with disks that depend on the seed. */
+    static FailoverSetup of(long seed) {
+        SeededRandomness random = new SeededRandomness(seed).fork("setup");
+        return new FailoverSetup(1 + random.nextInt(2), random.oneIn(2), "", "");
+    }
+
+    FailoverSetup withSettings(String controllers, String brokers) {
+        return new FailoverSetup(directories, hasQueuedWrites, controllers, brokers);
+    }
+}

@@ -1,0 +1,75 @@
+package io.tidemark.broker.sim.failover;
+
+import io.tidemark.sim.QuietLogging;
+import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Leaders are replaced when the contract says so, and not otherwise. The campaign is {@code failover}. */
+@ExtendWith(QuietLogging.class)
+class FailoverSimulationTest {
+    @Test
+    void killedLeaderIsReplacedAtOnceWhoeverWrites() {
+        Seeds.forEach("failover", 5, 200, new FailoverScenario.Killed()::accept);
+    }
+
+    @Test
+    void cutOffLeaderIsReplacedAfterTheSessionAndTheDelayWhoeverWrites() {
+        Seeds.forEach("failover", 5, 200, new FailoverScenario.CutOff()::accept);
+    }
+
+    @Test
+    void pausedLeaderIsReplacedAfterTheSessionWhoeverWrites() {
+        Seeds.forEach("failover", 5, 200, new FailoverScenario.Paused()::accept);
+    }
+
+    @Test
+    void replacedLeaderReportsNoErrorOfSequences() {
+        Seeds.forEach("failover", 2, 200, new FailoverScenario.OutdatedProducers()::accept);
+    }
+
+    @Test
+    void sessionOnTheControllersBoundsTheLease() {
+        Seeds.forEach("failover", 4, 200, new FailoverScenario.SessionOnControllers()::accept);
+    }
+
+    @Test
+    void followersConfirmAReplacedLeaderOnlyBriefly() {
+        Seeds.forEach("failover", 1, 200, new FailoverScenario.CutFromControllers()::accept);
+    }
+
+    @Test
+    void failureShorterThanTheDelayMovesAndLosesNothing() {
+        Seeds.forEach("failover", 3, 200, new FailoverScenario.ShorterThanDelay()::accept);
+    }
+
+    @Test
+    void stalledLeaderIsReplacedAfterTheSessionAndTheDelayWhoeverWrites() {
+        Seeds.forEach("failover", 5, 200, new StallScenarios.StalledDisk()::accept);
+    }
+
+    @Test
+    void eachDirectoryIsJudgedByItself() {
+        Seeds.forEach("failover", 2, 200, new StallScenarios.TwoDirectories()::accept);
+    }
+
+    @Test
+    void nothingMovesWhenAllDisksAreSlow() {
+        Seeds.forEach("failover", 3, 200, new StallScenarios.AllDisksSlow()::accept);
+    }
+
+    @Test
+    void lateHeartbeatsExtendTheSessionUpToTheCap() {
+        Seeds.forEach("failover", 2, 200, new FailoverScenario.LateHeartbeats()::accept);
+    }
+
+    @Test
+    void writersContinueWithoutControllers() {
+        Seeds.forEach("failover", 2, 200, new FailoverScenario.ControllersAway()::accept);
+    }
+
+    @Test
+    void randomFailuresLoseNothingThatWasCommitted() {
+        Seeds.forEach("failover", 5, 1000, new FailoverScenario.RandomFailures()::accept);
+    }
+}

@@ -1,0 +1,94 @@
+package io.tidemark.broker.sim.failover;
+
+import static io.tidemark.broker.sim.failover.FailoverWorld.CLICKS;
+import static io.tidemark.broker.sim.failover.FailoverWorld.ORDERS;
+import static io.tidemark.broker.sim.failover.FailoverWorld.VISITS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.apache.kafka.common.TopicIdPartition;
+
+/** The scenarios in which disks hang. */
+public final class StallScenarios {
+    private StallScenarios() {}
+
+    /**
+     * A stall counts from the first write, and is tolerated for the session less half a heartbeat. The other brokers need up
+     * to two heartbeats to learn of it and one probe to show that they work. A stuck shard is noticed later than a queue.
+     */
+    private static void requireReplacedAfterStall(FailoverWorld world, TopicIdPartition partition, long sinceMs,
+            long delayMs, boolean isQueued) {
+        assertThat(world.awaitSuccessor(partition) - sinceMs - delayMs)
+                .as("ms from the stall to the next leader of %s, without its delay", partition.topic())
+                .isBetween(isQueued ? 1_250L : 1_000L, isQueued ? 1_650L : 1_900L);
+    }
+
+    /** A leader whose disk hangs is replaced after the session and each topic's delay. */
+    public static final class StalledDisk extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            int delayMs = 1_000 + world.random.nextInt(6_000);
+            boolean isQueued = setup(seed).hasQueuedWrites();
+            world.setFailoverDelay(CLICKS, delayMs);
+            world.addWriters(ORDERS, mixOf(seed));
+            world.addWriters(CLICKS, mixOf(seed));
+            warmUp(world, leader, HEARTBEAT_MS);
+            long sinceMs = world.nowMs();
+            world.leaders.expectStall(leader.id, Integer.MAX_VALUE);
+            Runnable end = stall(leader);
+            requireReplacedAfterStall(world, ORDERS, sinceMs, 0, isQueued);
+            requireReplacedAfterStall(world, CLICKS, sinceMs, delayMs, isQueued);
+            end.run();
+        }
+    }
+
+    /** A directory is judged by itself, while another one has been stalled for longer and keeps its leader for a delay. */
+    public static final class TwoDirectories extends FailoverScenario {
+        @Override
+        FailoverSetup setup(long seed) {
+            return new FailoverSetup(2, true, "", "");
+        }
+
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            assertThat(leader.volumeOf(ORDERS)).isNotEqualTo(leader.volumeOf(CLICKS));
+            world.setFailoverDelay(CLICKS, 30_000);
+            world.addWriters(ORDERS, mixOf(seed));
+            world.addWriters(CLICKS, mixOf(seed));
+            warmUp(world, leader, HEARTBEAT_MS);
+            world.leaders.expectStall(leader.id, Integer.MAX_VALUE);
+            leader.volumeOf(CLICKS).hang();
+            requireNothingMoved(world);
+            long sinceMs = world.nowMs();
+            Runnable end = stall(leader);
+            requireReplacedAfterStall(world, ORDERS, sinceMs, 0, true);
+            assertThat(world.leaders.of(CLICKS).leader()).isEqualTo(leader.id);
+            end.run();
+        }
+    }
+
+    /** When all disks hang, nothing moves: neither to followers that look well for being idle, nor to the first that recover. */
+    public static final class AllDisksSlow extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            world.addWriters(ORDERS, mixOf(seed));
+            if (seed % 3 == 2)
+                world.addWriters(VISITS, mixOf(seed));
+            warmUp(world, leader, HEARTBEAT_MS);
+            for (int round = 0; round < 2; round++) {
+                List<Runnable> ends = world.brokers.stream().map(FailoverScenario::stall).toList();
+                world.runForMs(5_000 + world.random.nextInt(6_000));
+                for (Runnable end : ends.reversed()) {
+                    end.run();
+                    world.runForMs(world.random.nextInt(600));
+                }
+            }
+            requireNothingMoved(world);
+        }
+
+        @Override
+        boolean losesNothing() {
+            return true;
+        }
+    }
+}

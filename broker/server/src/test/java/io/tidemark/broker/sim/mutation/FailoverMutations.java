@@ -1,0 +1,74 @@
+package io.tidemark.broker.sim.mutation;
+
+import io.tidemark.broker.sim.failover.FailoverScenario;
+import io.tidemark.broker.sim.failover.StallScenarios;
+import io.tidemark.sim.mutation.Mutation;
+import java.util.List;
+import java.util.Map;
+
+/** Bugs that the simulation of failovers must detect: each removes one mechanism of the lease or of replacement. */
+final class FailoverMutations {
+    private static final String PARTITION = "io.tidemark.replication.partition.";
+    private static final String ISR = "io.tidemark.replication.isr.";
+    private static final String LIFECYCLE = "io.tidemark.controller.lifecycle.";
+    private static final String REPLICA = "io.tidemark.broker.replica.";
+    private static final String NODE = "io.tidemark.broker.node.";
+
+    static final List<Mutation> ALL = List.of(
+            new Mutation("a leader acknowledges acks=1 without a lease",
+                    FailoverScenario.CutOff.class, 0, PARTITION + "LeaderAppends",
+                    "|| isr.holdsLease()))", "|| true))"),
+            new Mutation("the controllers' lease lasts longer than the session",
+                    FailoverScenario.Paused.class, 0, REPLICA + "ControllerContact",
+                    "<= sessionMs() / 2 + delayMs", "<= 3 * sessionMs() + delayMs"),
+            new Mutation("the lease follows the session in the broker's own file",
+                    FailoverScenario.SessionOnControllers.class, 0, REPLICA + "ControllerContact",
+                    "? configuredSessionMs : toldMs", "? configuredSessionMs : configuredSessionMs"),
+            new Mutation("a heartbeat gives a lease to a broker with old metadata",
+                    FailoverScenario.Paused.class, 10, LIFECYCLE + "Heartbeats",
+                    "sweeps.leaseOffset(request.brokerId())", "0"),
+            new Mutation("followers give no lease",
+                    FailoverScenario.ControllersAway.class, 0, ISR + "LeaderLease",
+                    "!isUnderMinIsr && haveAllConfirmed(isr)", "false"),
+            new Mutation("fetches that have waited during a pause give a lease",
+                    FailoverScenario.Paused.class, 0, ISR + "ReplicaProgress",
+                    "confirmedMs = nowMs - speed.outstandingMs(nowMs);", "confirmedMs = nowMs;"),
+            new Mutation("a leader without a lease reports errors of sequences",
+                    FailoverScenario.OutdatedProducers.class, 0, PARTITION + "LeaderAppends",
+                    "OF_PRODUCER_STATE.contains(error)", "false"),
+            new Mutation("a stale leader keeps its writers",
+                    FailoverScenario.CutOff.class, 0, ISR + "LeaderLease",
+                    "setStale(true);", "setStale(false);"),
+            new Mutation("a leader sends its writers away before the delay is over",
+                    FailoverScenario.ShorterThanDelay.class, 0, REPLICA + "MetadataCache",
+                    ".ofTopic(topic)", ".ofTopic(topic) * 0"),
+            new Mutation("late heartbeats give no allowance",
+                    FailoverScenario.LateHeartbeats.class, 0, LIFECYCLE + "SessionTimes",
+                    ": allowance.ms();", ": 0;"),
+            new Mutation("the port of a broker that has disconnected is not probed",
+                    FailoverScenario.Killed.class, 0, LIFECYCLE + "Fencing",
+                    "probe(state, broker, 1);", "return;"),
+            new Mutation("a silent broker has no delay",
+                    FailoverScenario.CutOff.class, 0, LIFECYCLE + "Fencing",
+                    "if (!deferFencing(each))", "if (true)"),
+            new Mutation("a stalled broker has no delay",
+                    StallScenarios.StalledDisk.class, 0, LIFECYCLE + "StalledBrokers",
+                    "stalledMs >= LASTING_MS, expiredDelayMs", "stalledMs >= LASTING_MS, Integer.MAX_VALUE"),
+            new Mutation("a stuck shard is not reported",
+                    StallScenarios.StalledDisk.class, 1, NODE + "StallMonitor",
+                    ".setStuckMs(shards.check())", ".setStuckMs(0)"),
+            new Mutation("only the worst directory is reported",
+                    StallScenarios.TwoDirectories.class, 0, NODE + "StallMonitor",
+                    ".addAllOtherDirectories(stalls)", ""),
+            new Mutation("each directory counts as stalled for as long as the worst",
+                    StallScenarios.TwoDirectories.class, 0, LIFECYCLE + "StalledBrokers",
+                    "each.getStalledMs()", "stalled.report().getDiskStalledMs()"),
+            new Mutation("an idle follower is a successor without a probe",
+                    StallScenarios.AllDisksSlow.class, 0, LIFECYCLE + "ReportedCondition",
+                    Map.of("report.hasProbeAgeMs()", "true", "atMs - report.getProbeAgeMs()", "atMs")),
+            new Mutation("a broker that has just been as slow is a successor",
+                    StallScenarios.AllDisksSlow.class, 0, LIFECYCLE + "ReportedCondition",
+                    "report.getRecentDelayMs() < stalledMs / BETTER_FACTOR", "true"));
+
+    private FailoverMutations() {}
+}

@@ -92,8 +92,12 @@ public final class ControllerContact {
      */
     boolean holdsLease(long metadataOffset, int delayMs) {
         Confirmation known = last;
-        return known == null || (msSince(known.sentNanos) + known.terms.doubtMs() <= sessionMs() / 2 + delayMs
+        return known == null || (msSince(known.sentNanos) + known.terms.doubtMs() <= leaseMs() + delayMs
                 && metadataOffset >= known.terms.metadataOffset());
+    }
+
+    long leaseMs() {
+        return sessionMs() / 2;
     }
 
     /** Returns whether half of the time is over after which any controller may fence this broker. */

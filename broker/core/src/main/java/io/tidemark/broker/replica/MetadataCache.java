@@ -87,6 +87,11 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     }
 
     @Override
+    public long leaseMs() {
+        return contact == null ? Integer.MAX_VALUE : contact.leaseMs();
+    }
+
+    @Override
     public long replacedAfterMs(TopicIdPartition partition) {
         return contact == null ? Integer.MAX_VALUE : contact.replacedAfterMs() + failoverDelayMs(partition.topic());
     }

@@ -36,8 +36,9 @@ final class LeaderLease {
         return context.cluster().holdsLease(partition) || (!isUnderMinIsr && haveAllConfirmed(isr));
     }
 
+    /** With a short session, a leader that is cut off is replaced before the quick lag is over. */
     private boolean haveAllConfirmed(BrokerIds isr) {
-        long sinceMs = context.nowMs() - context.limits().quickLagMs();
+        long sinceMs = context.nowMs() - Math.min(context.limits().quickLagMs(), context.cluster().leaseMs());
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress each = followers.get(i);
             if (isr.contains(each.brokerId()) && each.confirmedMs() <= sinceMs)

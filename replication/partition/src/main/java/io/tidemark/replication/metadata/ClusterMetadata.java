@@ -56,6 +56,11 @@ public interface ClusterMetadata {
         return true;
     }
 
+    /** Returns for how long a lease lasts without a {@code leader.failover.delay.ms}: half of the controllers' session. */
+    default long leaseMs() {
+        return Integer.MAX_VALUE;
+    }
+
     /** Returns after how long a silence of this broker a partition has another leader. */
     default long replacedAfterMs(TopicIdPartition partition) {
         return Integer.MAX_VALUE;

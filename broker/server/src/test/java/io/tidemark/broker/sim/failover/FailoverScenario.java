@@ -176,7 +176,7 @@ public abstract class FailoverScenario implements LongConsumer {
 
     /** The controllers' session counts, also for the lease of brokers whose own files have a longer one. */
     public static final class SessionOnControllers extends FailoverScenario {
-        private static final List<Integer> SESSIONS_MS = List.of(900, 3_000);
+        private static final List<Integer> SESSIONS_MS = List.of(900, 3_000, 600, 300);
 
         private static int sessionMs(long seed) {
             return SESSIONS_MS.get(Math.floorMod(seed, SESSIONS_MS.size()));

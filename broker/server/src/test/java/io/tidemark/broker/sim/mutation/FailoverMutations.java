@@ -20,7 +20,7 @@ final class FailoverMutations {
                     "|| isr.holdsLease()))", "|| true))"),
             new Mutation("the controllers' lease lasts longer than the session",
                     FailoverScenario.Paused.class, 0, REPLICA + "ControllerContact",
-                    "<= sessionMs() / 2 + delayMs", "<= 3 * sessionMs() + delayMs"),
+                    "leaseMs() + delayMs", "3 * sessionMs() + delayMs"),
             new Mutation("the lease follows the session in the broker's own file",
                     FailoverScenario.SessionOnControllers.class, 0, REPLICA + "ControllerContact",
                     "? configuredSessionMs : toldMs", "? configuredSessionMs : configuredSessionMs"),

@@ -38,9 +38,15 @@ public abstract class FailoverScenario implements LongConsumer {
 
     @Override
     public final void accept(long seed) {
+        var _ = fingerprintOf(seed);
+    }
+
+    /** Runs and checks the scenario, and returns a hash of its history. */
+    final long fingerprintOf(long seed) {
         FailoverWorld world = new FailoverWorld(seed, setup(seed));
         run(world, world.broker(FailoverWorld.FIRST_LEADER), seed);
         world.requireStored(each -> each.acks() == ProduceRequest.ALL || (each.acks() == 1 && losesNothing()));
+        return world.scheduler.fingerprint();
     }
 
     FailoverSetup setup(long seed) {

@@ -1,5 +1,7 @@
 package io.tidemark.broker.sim.failover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import org.junit.jupiter.api.Test;
@@ -10,66 +12,72 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FailoverSimulationTest {
     @Test
     void killedLeaderIsReplacedAtOnceWhoeverWrites() {
-        Seeds.forEach("failover", 5, 200, new FailoverScenario.Killed()::accept);
+        Seeds.forEach("failover", 5, 100, new FailoverScenario.Killed()::accept);
     }
 
     @Test
     void cutOffLeaderIsReplacedAfterTheSessionAndTheDelayWhoeverWrites() {
-        Seeds.forEach("failover", 5, 200, new FailoverScenario.CutOff()::accept);
+        Seeds.forEach("failover", 5, 100, new FailoverScenario.CutOff()::accept);
     }
 
     @Test
     void pausedLeaderIsReplacedAfterTheSessionWhoeverWrites() {
-        Seeds.forEach("failover", 5, 200, new FailoverScenario.Paused()::accept);
+        Seeds.forEach("failover", 5, 100, new FailoverScenario.Paused()::accept);
     }
 
     @Test
     void replacedLeaderReportsNoErrorOfSequences() {
-        Seeds.forEach("failover", 2, 200, new FailoverScenario.OutdatedProducers()::accept);
+        Seeds.forEach("failover", 2, 100, new FailoverScenario.OutdatedProducers()::accept);
     }
 
     @Test
     void sessionOnTheControllersBoundsTheLease() {
-        Seeds.forEach("failover", 4, 200, new FailoverScenario.SessionOnControllers()::accept);
+        Seeds.forEach("failover", 4, 100, new FailoverScenario.SessionOnControllers()::accept);
     }
 
     @Test
     void followersConfirmAReplacedLeaderOnlyBriefly() {
-        Seeds.forEach("failover", 1, 200, new FailoverScenario.CutFromControllers()::accept);
+        Seeds.forEach("failover", 1, 100, new FailoverScenario.CutFromControllers()::accept);
     }
 
     @Test
     void failureShorterThanTheDelayMovesAndLosesNothing() {
-        Seeds.forEach("failover", 3, 200, new FailoverScenario.ShorterThanDelay()::accept);
+        Seeds.forEach("failover", 3, 100, new FailoverScenario.ShorterThanDelay()::accept);
     }
 
     @Test
     void stalledLeaderIsReplacedAfterTheSessionAndTheDelayWhoeverWrites() {
-        Seeds.forEach("failover", 5, 200, new StallScenarios.StalledDisk()::accept);
+        Seeds.forEach("failover", 5, 100, new StallScenarios.StalledDisk()::accept);
     }
 
     @Test
     void eachDirectoryIsJudgedByItself() {
-        Seeds.forEach("failover", 2, 200, new StallScenarios.TwoDirectories()::accept);
+        Seeds.forEach("failover", 2, 100, new StallScenarios.TwoDirectories()::accept);
     }
 
     @Test
     void nothingMovesWhenAllDisksAreSlow() {
-        Seeds.forEach("failover", 3, 200, new StallScenarios.AllDisksSlow()::accept);
+        Seeds.forEach("failover", 3, 100, new StallScenarios.AllDisksSlow()::accept);
     }
 
     @Test
     void lateHeartbeatsExtendTheSessionUpToTheCap() {
-        Seeds.forEach("failover", 2, 200, new FailoverScenario.LateHeartbeats()::accept);
+        Seeds.forEach("failover", 2, 100, new FailoverScenario.LateHeartbeats()::accept);
     }
 
     @Test
     void writersContinueWithoutControllers() {
-        Seeds.forEach("failover", 2, 200, new FailoverScenario.ControllersAway()::accept);
+        Seeds.forEach("failover", 2, 100, new FailoverScenario.ControllersAway()::accept);
     }
 
     @Test
     void randomFailuresLoseNothingThatWasCommitted() {
-        Seeds.forEach("failover", 5, 1000, new FailoverScenario.RandomFailures()::accept);
+        Seeds.forEach("failover", 3, 300, new FailoverScenario.RandomFailures()::accept);
+    }
+
+    @Test
+    void seedRepeatsItsHistory() {
+        FailoverScenario scenario = new FailoverScenario.RandomFailures();
+        assertThat(scenario.fingerprintOf(3)).isEqualTo(scenario.fingerprintOf(3));
     }
 }

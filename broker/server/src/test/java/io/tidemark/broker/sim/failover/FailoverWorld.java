@@ -70,7 +70,7 @@ final class FailoverWorld {
         create(VISITS, 2, 3, 1);
     }
 
-    /** Waits for the logs, so that the next topic gets another directory. */
+    /** Topics are created one after the other, so that the first two get different directories. */
     private void create(TopicIdPartition partition, int... replicas) {
         write(Events.topic(partition.topicId(), partition.topic()),
                 Events.created(Events.partition(partition.topicId(), 0, replicas)));

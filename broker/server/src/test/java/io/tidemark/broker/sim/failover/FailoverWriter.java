@@ -31,7 +31,7 @@ final class FailoverWriter {
         /** Sends a single record with acks=1. */
         STRAY(1),
         IDEMPOTENT(ProduceRequest.ALL),
-        /** Is idempotent, has a short timeout, and often believes outdated metadata, as a client without leader epochs. */
+        /** Is idempotent, has a short timeout, and often uses outdated metadata, as a client without leader epochs. */
         WANDERING(ProduceRequest.ALL);
 
         private final int acks;

@@ -66,7 +66,7 @@ final class LeaderHistory implements CommittedLog.Observer {
         return moves;
     }
 
-    /** The lease says nothing about a leader that is replaced while its heartbeats arrive. */
+    /** The lease does not cover a leader that is replaced while its heartbeats arrive. */
     void expectStall(int brokerId, long forMs) {
         stalledUntilMs.put(brokerId, clock.monotonicMs() + forMs);
     }

@@ -69,7 +69,6 @@ public abstract class OverloadScenario implements LongConsumer {
     }
 
     static void requireP99(PipeliningWriter writer, long limitMs) {
-        if (Boolean.getBoolean("fig")) System.err.println("## FIG p99 " + writer.p99Ms() + " of " + limitMs);
         if (writer.p99Ms() > limitMs)
             throw new AssertionError("the p99 of " + writer + " is " + writer.p99Ms() + " ms, more than " + limitMs);
     }

@@ -65,7 +65,6 @@ public final class SlowDisks extends OverloadScenario {
 
     /** Each shard keeps its own account of a connection, so one that writes to all shards gets a part on each. */
     private static void requireEqualParts(long narrowBytes, long wideBytes, int shards) {
-        if (Boolean.getBoolean("fig")) System.err.println("## FIG parts " + narrowBytes + " " + wideBytes + " shards " + shards);
         if (wideBytes > 1.25 * shards * narrowBytes || narrowBytes > 1.25 * wideBytes)
             throw new AssertionError("a connection has written " + narrowBytes + " bytes to one partition, and another "
                     + wideBytes + " to many");

@@ -70,7 +70,14 @@ public final class EmbeddedSocket {
 
         @Override
         protected void handleOutboundMessage(Object bytes) {
-            transmit((ByteBuf) bytes);
+            try {
+                transmit((ByteBuf) bytes);
+            } catch (RuntimeException | AssertionError e) {
+                // Netty would only fail the write.
+                shard.execute(() -> {
+                    throw e;
+                });
+            }
         }
 
         @Override

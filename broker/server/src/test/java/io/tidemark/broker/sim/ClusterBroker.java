@@ -25,7 +25,6 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.LogEndReport;
-import io.tidemark.controller.decision.partition.AlterPartition;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
@@ -306,6 +305,7 @@ public final class ClusterBroker {
          */
         private void propose(AlterPartitionRequestData request,
                 Consumer<Outcome<AlterPartitionResponseData>> callback) {
+            world.clients.onProposal(this, request);
             boolean isUnreliable = !world.clients.hasDefaultTiming();
             if (isUnreliable && random.oneIn(10)) {
                 first().execute(() -> callback.accept(new Outcome.NotDone<>("no controller")));
@@ -322,13 +322,12 @@ public final class ClusterBroker {
                             () -> callbackOnce.accept(new Outcome.Unknown<>("no response"))));
             if (isUnreliable && random.oneIn(4))
                 world.controller.shard().schedule(PROPOSAL_TIMEOUT_MS + random.nextInt(LATE_MS),
-                        () -> world.controller.decide(new AlterPartition(), request));
+                        () -> IsrProposalChecks.decide(world.controller, request));
             else
                 sendToController(() -> {
                     if (hasArrived.getAndSet(true))
                         return;
-                    AlterPartitionResponseData response = world.controller.decide(new AlterPartition(),
-                            request);
+                    AlterPartitionResponseData response = IsrProposalChecks.decide(world.controller, request);
                     reply(() -> callbackOnce.accept(new Outcome.Answered<>(response)));
                 });
         }

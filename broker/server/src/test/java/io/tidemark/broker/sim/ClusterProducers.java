@@ -4,6 +4,7 @@ import io.tidemark.replication.partition.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
 
 /** A workload of idempotent producers, a careless one and a consumer for each partition. */
 public class ClusterProducers implements Workload {
@@ -20,6 +21,11 @@ public class ClusterProducers implements Workload {
     @Override
     public void onProcessCreated(ClusterBroker.Incarnation incarnation, Executor io) {
         ProducerConnection.accept(incarnation);
+    }
+
+    @Override
+    public void onProposal(ClusterBroker.Incarnation leader, AlterPartitionRequestData request) {
+        IsrProposalChecks.checkJoiners(leader, request);
     }
 
     @Override

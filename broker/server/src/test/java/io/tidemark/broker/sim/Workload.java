@@ -7,6 +7,7 @@ import io.tidemark.replication.partition.Partition;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
 
 /** A workload: the clients of a simulated cluster, with the responses that they have received. */
 public interface Workload {
@@ -61,6 +62,9 @@ public interface Workload {
             Runnable handle) {
         handle.run();
     }
+
+    /** Called when a leader proposes changes of ISRs. */
+    default void onProposal(ClusterBroker.Incarnation leader, AlterPartitionRequestData request) {}
 
     /** Checks further invariants of a replica, at all times. */
     default void check(ClusterWorld world, ClusterBroker broker, SimulatedPartition partition,

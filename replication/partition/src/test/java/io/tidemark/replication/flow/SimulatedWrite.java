@@ -26,6 +26,12 @@ public record SimulatedWrite(Partition partition, ProduceRequest request, Boolea
         this(partition, request, isDisconnected, connection, Long.MAX_VALUE / 2);
     }
 
+    /** Returns the same write with the Produce API's deadline: three quarters of its timeout. */
+    public SimulatedWrite arrivedAt(long nowMs) {
+        return new SimulatedWrite(partition, request, isDisconnected, connection,
+                request.acks() == 0 ? deadlineMs : nowMs + request.timeoutMs() - request.timeoutMs() / 4);
+    }
+
     /**
      * Returns a change that is not a bug: each byte counts as 8 KiB, so that the small batches of simulations with faults
      * fill the windows.

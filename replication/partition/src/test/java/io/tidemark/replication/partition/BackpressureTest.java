@@ -230,10 +230,10 @@ class BackpressureTest {
     @Test
     void writeThatWouldTimeOutBehindABacklogWaitsBeforeItsAppend() {
         outrun(70);
-        copySlowly(1, 2);
+        copySlowly(1, 20);
         assertThat(writeOf("patient", ALL, 100, 60_000).hasProceeded).isTrue();
         TestWrite write = writeOf("shop", ALL, 100, 10_000);
-        copySlowly(3, 30);
+        copySlowly(21, 48);
         assertThat(write.isDropped).isTrue();
     }
 

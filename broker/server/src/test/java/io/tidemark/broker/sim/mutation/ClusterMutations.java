@@ -190,7 +190,7 @@ public final class ClusterMutations {
 
     private static final List<Mutation> OF_SHARES = List.of(
             new Mutation("a request that its sender has given up is carried out",
-                    ShareStateWriters.Runner.class, 6, SHARE + "state.ShareCoordinators",
+                    ShareStateWriters.Runner.class, 7, SHARE + "state.ShareCoordinators",
                     " && rounds.isCurrent(order)", ""),
             new Mutation("an earlier leader of a share partition may write", ShareStateWriters.Runner.class,
                     0,

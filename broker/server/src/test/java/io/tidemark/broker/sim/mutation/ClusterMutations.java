@@ -197,7 +197,7 @@ public final class ClusterMutations {
                     SHARE + "state.StateRequest", "if (update.leaderEpoch() < known.leaderEpoch())",
                     "if (false)"),
             new Mutation("a write of a share partition does not wait for the one before",
-                    ShareStateWriters.Runner.class, 1, SHARE + "store.OrderedWrites",
+                    ShareStateWriters.Runner.class, 3, SHARE + "store.OrderedWrites",
                     "if (behind == null) {", "if (behind == null || true) {"),
             new Mutation("the records before a snapshot are deleted before it is committed",
                     ShareStateWriters.Runner.class, 865, SHARE + "state.StateLogPruning",

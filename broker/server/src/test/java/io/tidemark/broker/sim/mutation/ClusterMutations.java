@@ -180,7 +180,7 @@ public final class ClusterMutations {
                     GroupSeedRunner.class, 124, GROUP + "classic.SyncGroups",
                     "if (group.generation() == generation\n                            && ", "if ("),
             new Mutation("OffsetFetch returns an offset that is not replicated", SeedRunner.OfOffsets.class,
-                    153,
+                    187,
                     GROUP + "offset.OffsetFetches", "GroupsState committed = step.committed();",
                     "GroupsState committed = step.newest();"),
             new Mutation("a new coordinator reads its log only up to the high watermark",

@@ -158,6 +158,7 @@ public final class ShardFetchSession {
                 scheduleCheck();
             // A partition that has got records goes to the back of the queue, behind those that were passed over.
             boolean isPassedOver = limit < fetch.maxBytes() && now.bytes() == 0;
+            isAnyPassedOver |= isPassedOver;
             return !isWatched || isPassedOver || now.isThrottled() || now.isSearchUnfinished()
                     || now.isBatchTooLarge();
         }
@@ -292,6 +293,7 @@ public final class ShardFetchSession {
     private int loadingPartitions;
     private boolean isUrgent;
     private boolean hasOffsetUpdate;
+    private boolean isAnyPassedOver;
     private boolean isCheckScheduled;
 
     public ShardFetchSession(Shard shard, PartitionFinder finder) {
@@ -409,6 +411,8 @@ public final class ShardFetchSession {
         if (callback == null)
             return;
         end();
+        if (isAnyPassedOver)
+            moveServedToBack();
         responseSizes.add(foundBytes);
         List<PartitionResult> answers = new ArrayList<>();
         for (SessionPartition partition : read) {
@@ -422,6 +426,14 @@ public final class ShardFetchSession {
         isUrgent = false;
         hasOffsetUpdate = false;
         callback.accept(answers);
+    }
+
+    /** A follower's read can advance the high watermark, which queues its partition again before the others are read. */
+    private void moveServedToBack() {
+        isAnyPassedOver = false;
+        List<SessionPartition> served = new ArrayList<>();
+        queue.removeIf(each -> each.found != null && each.found.bytes() > 0 && served.add(each));
+        queue.addAll(served);
     }
 
     private void end() {

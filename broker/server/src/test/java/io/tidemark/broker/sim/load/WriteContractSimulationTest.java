@@ -31,6 +31,11 @@ class WriteContractSimulationTest {
         Seeds.forEach("overload", 2, 100, new ContractScenarios.OutrunFollowers()::accept);
     }
 
+        @Test
+    void aPartitionThatAFollowersFetchPassedOverIsServedNext() {
+        new ContractScenarios.OutrunFollowers().accept(9);
+    }
+
     @Test
     void behindABacklogAWriteWithAcksAllSucceedsOrFailsBeforeItsAppend() {
         Seeds.forEach("overload", 2, 100, new ContractScenarios.BehindBacklog()::accept);

@@ -165,7 +165,7 @@ public final class ClusterMutations {
                     SeedRunner.OfTransactions.class, 1, TRANSACTIONS + "TransactionCompletion",
                     "step.newest().open().keySet().forEach(id -> sendMarkers(id, step));", ""),
             new Mutation("a write is verified by a response from before the end of its transaction",
-                    SeedRunner.OfTransactions.class, 557,
+                    SeedRunner.OfTransactions.class, 1225,
                     "io.tidemark.broker.transaction.partition.ShardTransactionVerifier",
                     "if (pending.isOvertaken || pending.leaderEpoch", "if (pending.leaderEpoch"),
             new Mutation("a late EndTxn ends the next transaction", SeedRunner.OfTransactions.class, 8,
@@ -200,12 +200,12 @@ public final class ClusterMutations {
                     ShareStateWriters.Runner.class, 3, SHARE + "store.OrderedWrites",
                     "if (behind == null) {", "if (behind == null || true) {"),
             new Mutation("the records before a snapshot are deleted before it is committed",
-                    ShareStateWriters.Runner.class, 865, SHARE + "state.StateLogPruning",
+                    ShareStateWriters.Runner.class, 1209, SHARE + "state.StateLogPruning",
                     "step.deleteRecords(step.committed()", "step.deleteRecords(step.newest()"));
 
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
-                    SeedRunner.OfRemoteStorage.class, 1, TIER + "PartitionClaim",
+                    SeedRunner.OfRemoteStorage.class, 153, TIER + "PartitionClaim",
                     Map.of("writer.requireNotReplaced();", "if (leaderEpoch >= 0) return;",
                             "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf",
                             "requireListed(listing, ObjectNames.leader(leaderEpoch));", "")),

@@ -45,8 +45,8 @@ public final class ReplicationKeys {
             .doc("Whether a replica that may lack acknowledged records is elected leader when no other is left.");
     public static final ConfigKey<String> MIN_ACKS = TABLE.text("min.acks", "0")
             .oneOf("0", "1", "all", "-1").dynamic().served().own()
-            .doc("With `all` or `-1`, writes with acks 0 or 1 are treated as writes with acks=all. The other values"
-                    + " change nothing.");
+            .doc("With `all` or `-1`, writes with acks 0 or 1 are treated as writes with acks=all. With 0 or 1,"
+                    + " they keep their own acks.");
     public static final ConfigKey<Integer> LEADER_FAILOVER_DELAY_MS = TABLE.ms("leader.failover.delay.ms", 0)
             .between(0, 86_400_000).dynamic().served().own()
             .doc("How much longer a silent or stalled leader keeps its partitions. One whose process has ended is"

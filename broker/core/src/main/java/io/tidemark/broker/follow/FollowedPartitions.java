@@ -70,7 +70,7 @@ final class FollowedPartitions {
 
     /** @param onChange runs when there may be something to send */
     FollowedPartitions(ShardFetchers.Context context, int leader, FetchLane lane, LeaderFetcher.Owner owner,
-            FollowerFetchSession session, FetchPipeline pipeline,  Runnable onChange) {
+            FollowerFetchSession session, FetchPipeline pipeline, Runnable onChange) {
         this.context = context;
         this.leader = leader;
         this.lane = lane;

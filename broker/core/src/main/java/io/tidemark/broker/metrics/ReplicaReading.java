@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicIdPartition;
  */
 public record ReplicaReading(TopicIdPartition id, boolean isLeader, boolean isOffline,
         boolean isHighWatermarkKnown, int replicas, int isr, int minIsr, long bytes, int segments,
-        long startOffset, long lastStableOffset, long highWatermark, long endOffset, 
+        long startOffset, long lastStableOffset, long highWatermark, long endOffset,
         BackpressureView backpressure) {
     /**
      * Reads a replica. Called on its shard.

@@ -32,7 +32,7 @@ public record ClientEviction(Predicate<EventLoopShard> isStuck, int maxDrainMs) 
 
     void apply(Channel channel, ConnectionHosts hosts) {
         ClientConnection connection = channel.pipeline().get(ClientConnection.class);
-        if (connection == null || connection.isEvicted() )
+        if (connection == null || connection.isEvicted())
             return;
         EventLoopShard host = hosts.of(channel.eventLoop());
         if (isStuck.test(host)) {

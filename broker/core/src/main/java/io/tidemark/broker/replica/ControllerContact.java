@@ -166,7 +166,8 @@ public final class ControllerContact {
         lastFetchNanos.put(brokerId, clock.monotonicNanos());
         if (isLongSilent())
             fetchOverdueNanos.merge(brokerId,
-                    clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs + sessionMs() + TAKE_OVER_MS),
+                    clock.monotonicNanos()
+                            + TimeUnit.MILLISECONDS.toNanos(maxWaitMs + sessionMs() + TAKE_OVER_MS),
                     Math::max);
     }
 

@@ -83,7 +83,8 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     private boolean holdsLease(String topic) {
         long offset = image.endOffset();
-        return contact == null || contact.holdsLease(offset, 0) || contact.holdsLease(offset, failoverDelayMs(topic));
+        return contact == null || contact.holdsLease(offset, 0)
+                || contact.holdsLease(offset, failoverDelayMs(topic));
     }
 
     @Override
@@ -93,7 +94,8 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public long replacedAfterMs(TopicIdPartition partition) {
-        return contact == null ? Integer.MAX_VALUE : contact.replacedAfterMs() + failoverDelayMs(partition.topic());
+        return contact == null ? Integer.MAX_VALUE
+                : contact.replacedAfterMs() + failoverDelayMs(partition.topic());
     }
 
     /** A controller that tells no terms knows no delays either. */

@@ -76,7 +76,7 @@ public final class TopicSettings {
                         topic.get(TopicKeys.MESSAGE_TIMESTAMP_TYPE).equals("LogAppendTime"),
                         topic.get(TopicKeys.MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
                         topic.get(TopicKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS), recordRules(topic),
- topic.requiresAllAcks()),
+                        topic.requiresAllAcks()),
                 broker.currentValue(LogKeys.PRODUCER_ID_EXPIRATION_MS),
                 topic.get(TopicKeys.FILE_DELETE_DELAY_MS));
         return QuorumRecovery.isUnconfirmed(image) ? config.withoutDeletions() : config;

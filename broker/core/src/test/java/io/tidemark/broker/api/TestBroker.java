@@ -145,7 +145,7 @@ public final class TestBroker implements AutoCloseable {
     public volatile Peers peers = (_, _, _, _, callback) -> callback.accept(null);
     public final OpenRequests requests = new OpenRequests();
     private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE, 1_500,
- new Allowance(SystemClock.INSTANCE, () -> 0));
+            new Allowance(SystemClock.INSTANCE, () -> 0));
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards;
     /** It also accepts the connections. */
@@ -323,13 +323,14 @@ public final class TestBroker implements AutoCloseable {
 
     /** Makes the last response of the controllers a minute old. */
     public void expireSession() {
-        contact.onResponse(SystemClock.INSTANCE.monotonicNanos() - TimeUnit.MINUTES.toNanos(1), LeaseTerms.NONE);
+        contact.onResponse(SystemClock.INSTANCE.monotonicNanos() - TimeUnit.MINUTES.toNanos(1),
+                LeaseTerms.NONE);
     }
 
     /** Lets a controller respond that may have been replaced a minute ago. */
     public void reachDeposedController() {
-        contact.onResponse(SystemClock.INSTANCE.monotonicNanos(), 
-new LeaseTerms((int) TimeUnit.MINUTES.toMillis(1), LeaseTerms.UNKNOWN, 0, 0));
+        contact.onResponse(SystemClock.INSTANCE.monotonicNanos(),
+                new LeaseTerms((int) TimeUnit.MINUTES.toMillis(1), LeaseTerms.UNKNOWN, 0, 0));
     }
 
     /** Sets a quota for each client id. */

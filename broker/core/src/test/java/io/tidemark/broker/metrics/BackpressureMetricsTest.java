@@ -19,7 +19,8 @@ class BackpressureMetricsTest {
         return new ReplicaReading(new TopicIdPartition(new Uuid(1, 1), partition, topic), true, false, true,
                 3, 3, 2,
                 0, 1, 0, 0, 0, 0,
- new BackpressureView(10, heldWrites, heldMs == 0 ? Map.of() : Map.of(WaitCause.DISK, heldMs), null, "", false, false));
+                new BackpressureView(10, heldWrites, heldMs == 0 ? Map.of() : Map.of(WaitCause.DISK, heldMs),
+                        null, "", false, false));
     }
 
     private List<String> scrape(ReplicaReading... replicas) {
@@ -34,7 +35,8 @@ class BackpressureMetricsTest {
 
     @Test
     void onlyTopicsThatHaveHeldWritesBackHaveSeries() {
-        assertThat(scrape(replica("a", 0, 0, 0), replica("a", 1, 2, 1_500), replica("b", 0, 0, 0))).hasSize(6 + WaitCause.values().length)
+        assertThat(scrape(replica("a", 0, 0, 0), replica("a", 1, 2, 1_500), replica("b", 0, 0, 0)))
+                .hasSize(6 + WaitCause.values().length)
                 .contains("tidemark_unreplicated_bytes{topic=\"\"} 30",
                         "tidemark_unreplicated_bytes{topic=\"a\"} 20",
                         "tidemark_held_back_writes{topic=\"a\"} 2", seconds("a", "1.5"));

@@ -17,7 +17,8 @@ public final class EmbeddedListener {
 
     private final ListenerContext context;
 
-    public EmbeddedListener(NodeConfig config, List<? extends Shard> shards, Clock clock, ServedVersions served,
+    public EmbeddedListener(NodeConfig config, List<? extends Shard> shards, Clock clock,
+            ServedVersions served,
             RequestListener requests) {
         NetLimits limits = NetLimits.of(config);
         context = new ListenerContext("PLAINTEXT", clock, limits,

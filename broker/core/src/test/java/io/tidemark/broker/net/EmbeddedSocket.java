@@ -26,7 +26,7 @@ public final class EmbeddedSocket {
         /** The connection has taken bytes from the socket, so TCP would open its window. */
         void onRead(int bytes);
 
-        /** @param frame without its length */
+        /** Receives a response frame without its length. */
         void onResponse(ByteBuffer frame);
 
         void onClosed();

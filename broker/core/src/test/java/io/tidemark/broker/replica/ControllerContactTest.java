@@ -16,7 +16,7 @@ class ControllerContactTest {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private int congestionMs;
     private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS,
- new Allowance(scheduler.clock(), () -> congestionMs));
+            new Allowance(scheduler.clock(), () -> congestionMs));
 
     @ParameterizedTest
     @ValueSource(ints = {900, 1_200, 3_000})
@@ -131,7 +131,8 @@ class ControllerContactTest {
     void responseOfAControllerThatMayBeReplacedDoesNotRuleOutElections() {
         heartbeat(1);
         scheduler.runForMs(500, 100);
-        contact.onResponse(scheduler.clock().monotonicNanos(), new LeaseTerms(SESSION_MS / 2, SESSION_MS, 0, 0));
+        contact.onResponse(scheduler.clock().monotonicNanos(),
+                new LeaseTerms(SESSION_MS / 2, SESSION_MS, 0, 0));
         assertThat(contact.mayLackElections()).isFalse();
         scheduler.runForMs(1, 100);
         assertThat(contact.mayLackElections()).isTrue();

@@ -30,7 +30,7 @@ class ControllerOutageTest {
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS,
- new Allowance(scheduler.clock(), () -> 0));
+            new Allowance(scheduler.clock(), () -> 0));
     private final MetadataCache images = new MetadataCache(NodeConfigs.of("process.roles=broker", "node.id=1",
             "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
             "controller.listener.names=CONTROLLER"), contact);
@@ -82,7 +82,8 @@ class ControllerOutageTest {
         lead(Events.partition(TOPIC, 0, 1, 2, 3));
         if (ofTopic != null)
             setDelay(ofTopic);
-        contact.onResponse(scheduler.clock().monotonicNanos(), new LeaseTerms(0, SESSION_MS, ofController, 0));
+        contact.onResponse(scheduler.clock().monotonicNanos(),
+                new LeaseTerms(0, SESSION_MS, ofController, 0));
         scheduler.runForMs(SESSION_MS / 2 + delayMs, 100);
         assertThat(images.holdsLease(PARTITION)).isTrue();
         scheduler.runForMs(SESSION_MS / 2 + ControllerContact.TAKE_OVER_MS, 100);
@@ -94,7 +95,8 @@ class ControllerOutageTest {
 
     private void setDelay(String ms) {
         images.set(images.get().replay(
-                List.of(Events.config(ConfigResourceType.TOPIC, "t", Map.of("leader.failover.delay.ms", ms))), 9)
+                List.of(Events.config(ConfigResourceType.TOPIC, "t", Map.of("leader.failover.delay.ms", ms))),
+                9)
                 .after());
     }
 

@@ -72,7 +72,7 @@ class ReplicaHostTest {
                 new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 10, 1), scheduler.clock(), faults,
                 new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000,
- new Allowance(scheduler.clock(), () -> 0))),
+                        new Allowance(scheduler.clock(), () -> 0))),
                 _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));
     }

@@ -198,7 +198,8 @@ class ShardReplicasTest {
         assign(LATER);
         List<PartitionLookup> found = new ArrayList<>();
         assertThat(shard.call(() -> replicas.awaitLog(EARLIER, Long.MAX_VALUE, () -> {}))).isFalse();
-        assertThat(shard.call(() -> replicas.awaitLog(LATER, Long.MAX_VALUE, () -> found.add(replicas.find(LATER)))))
+        assertThat(shard
+                .call(() -> replicas.awaitLog(LATER, Long.MAX_VALUE, () -> found.add(replicas.find(LATER)))))
                 .isTrue();
         passMs(1_000);
         assertThat(found).singleElement().isInstanceOf(Hosted.class);

@@ -98,7 +98,8 @@ final class BacklogDrain {
     /** The successor is a member of the ISR or, if that is too small, a replica that has remained eligible. */
     private static boolean hasBacklog(ReplicaReading replica) {
         return replica.isLeader() && !replica.isOffline() && (replica.isr() > 1 || !canAdvance(replica))
-                && replica.backpressure().hasUnreplicatedAcks() && replica.highWatermark() < replica.endOffset();
+                && replica.backpressure().hasUnreplicatedAcks()
+                && replica.highWatermark() < replica.endOffset();
     }
 
     /** Below {@code min.insync.replicas} the high watermark stands still, whatever the followers copy. */

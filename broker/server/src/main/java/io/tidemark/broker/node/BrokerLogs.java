@@ -128,7 +128,7 @@ final class BrokerLogs {
             List<? extends Shard> shards) {
         WriteLimits limits = WriteLimits.of(config.get(LogKeys.LOG_DIR_MAX_DIRTY_BYTES),
                 config.logDirs().size(), shards.size(), config.get(ThreadKeys.NUM_DISK_THREADS),
- config.get(LogKeys.LOG_DIR_QUEUED_WRITES_ENABLE));
+                config.get(LogKeys.LOG_DIR_QUEUED_WRITES_ENABLE));
         return new PacedDisk(environment.disk(), config.logDirs(), shards, limits, environment.clock(),
                 environment.faults());
     }

@@ -1,6 +1,5 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.status.UnprotectedTopics;
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.access.BrokerRecognition;
 import io.tidemark.broker.api.ApiRouter;
@@ -35,6 +34,7 @@ import io.tidemark.broker.status.HostedLogService;
 import io.tidemark.broker.status.MetadataHistory;
 import io.tidemark.broker.status.ThrottleStatus;
 import io.tidemark.broker.status.TrafficHistory;
+import io.tidemark.broker.status.UnprotectedTopics;
 import io.tidemark.broker.transaction.api.TransactionService;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.config.DynamicBrokerConfig;

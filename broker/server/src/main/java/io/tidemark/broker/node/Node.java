@@ -118,7 +118,7 @@ public final class Node {
             return ControllerNode.start(config,
                     new ControllerNode.Environment(environment.disk(), environment.clock(),
                             environment.randomness(), environment.faults(), environment.stop(),
- environment.allowance(),
+                            environment.allowance(),
                             () -> environment.diskLatency().report(config.nodeId()).toByteString()));
         } catch (IOException | RaftRefused | IdentityRefused e) {
             throw new NodeStartException("Failed to start the controller: " + IoReason.of(e), e);

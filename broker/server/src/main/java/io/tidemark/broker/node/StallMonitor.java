@@ -77,7 +77,8 @@ final class StallMonitor implements StallSource {
 
     /** @param newProbe creates the probe, given the listener for its delays */
     StallMonitor(Clock clock, StuckShardDetector shards, LogStore store, PendingOpenings openings,
-            MetadataCache images, Function<LongConsumer, DiskProbe> newProbe, Consumer<Boolean> onAnyShardStuck,
+            MetadataCache images, Function<LongConsumer, DiskProbe> newProbe,
+            Consumer<Boolean> onAnyShardStuck,
             Consumer<ClientEviction> evict) {
         this.clock = clock;
         this.shards = shards;
@@ -115,7 +116,8 @@ final class StallMonitor implements StallSource {
         for (LogDirectory directory : store.directories())
             addIfStalled(stalls, directory.failure() == null ? directory.writes().stalledMs() : 0,
                     StuckShardDetector.MIN_STUCK_MS,
-                    () -> store.partitions().stream().filter(each -> directory.equals(store.directoryOf(each))));
+                    () -> store.partitions().stream()
+                            .filter(each -> directory.equals(store.directoryOf(each))));
         addIfStalled(stalls, openings.stalledMs(), MIN_OPENING_STALL_MS, openings::partitions);
         if (stalls.isEmpty())
             return;
@@ -170,7 +172,7 @@ final class StallMonitor implements StallSource {
             shards.whenDrained(undrained::decrementAndGet);
         }
         if ((isFencing || delta.topics().values().stream().anyMatch(this::takesLeadership))
- && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
+                && shards.check() >= StuckShardDetector.WARN_AFTER_MS)
             evictClients();
     }
 

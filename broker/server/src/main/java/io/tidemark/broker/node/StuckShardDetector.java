@@ -72,7 +72,8 @@ final class StuckShardDetector {
         }
 
         long stuckMs(long nowMs) {
-            return completedTasks.getAsLong() == tasksBeforeProbe && nowMs - ranMs >= MIN_STUCK_MS ? nowMs - ranMs
+            return completedTasks.getAsLong() == tasksBeforeProbe && nowMs - ranMs >= MIN_STUCK_MS
+                    ? nowMs - ranMs
                     : 0;
         }
 

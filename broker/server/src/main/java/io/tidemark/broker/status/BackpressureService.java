@@ -1,7 +1,5 @@
 package io.tidemark.broker.status;
 
-import org.jspecify.annotations.Nullable;
-import io.tidemark.replication.flow.WaitCause;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
@@ -15,6 +13,7 @@ import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.replication.flow.WaitCause;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FollowerView;
 import java.util.Comparator;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the partitions that hold writers back to their leader's status. Safe on any thread. */
 public record BackpressureService(ReplicaHost replicas) implements BrokerService {

@@ -25,14 +25,16 @@ import org.apache.kafka.common.acl.AclOperation;
  * {@code leader.failover.delay.ms} is in effect for them. That is advice for operators, and no decision depends on it.
  * Safe on any thread.
  */
-public record UnprotectedTopics(ReplicaHost replicas, MetadataCache images, Clock clock) implements BrokerService {
+public record UnprotectedTopics(ReplicaHost replicas, MetadataCache images,
+        Clock clock) implements BrokerService {
     /** How long a topic is listed after such a write. */
     static final long RECENT_MS = 600_000;
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(new NodeOperation<>(NodeStatusRequest::getIncludeCluster, NodeStatusRequest::getTopicsList,
-                OperationRule.ofTopics(AclOperation.DESCRIBE), OperationAudit.none(), this::list));
+        return List.of(
+                new NodeOperation<>(NodeStatusRequest::getIncludeCluster, NodeStatusRequest::getTopicsList,
+                        OperationRule.ofTopics(AclOperation.DESCRIBE), OperationAudit.none(), this::list));
     }
 
     private void list(OperationCall<List<String>> call) {

@@ -61,8 +61,9 @@ class KafkaDefaultsTest {
     private static final List<String> OWN = List.of("allow.everyone.if.no.acl.found",
             "auto.replica.rebalance.enable", "controller.listener.tls", "health.listener",
             "http.listener", "http.security.listener.name", "http.allowed.hosts",
-            "initial.scram.credentials", "min.acks", "leader.failover.delay.ms", "log.dir.queued.writes.enable",
- "leader.imbalance.per.broker.percentage", "log.dir.max.dirty.bytes",
+            "initial.scram.credentials", "min.acks", "leader.failover.delay.ms",
+            "log.dir.queued.writes.enable",
+            "leader.imbalance.per.broker.percentage", "log.dir.max.dirty.bytes",
             "log.dir.reserve.bytes", "deleted.topic.retention.ms", "deleted.topic.max.count",
             "log.scrub.bytes.per.second", "metrics.listener", "remote.log.backlog.max.disk.percent",
             "remote.log.backlog.policy", "remote.log.storage.s3.endpoint",
@@ -198,7 +199,7 @@ class KafkaDefaultsTest {
                 "confluent.key.schema.validation", "confluent.key.subject.name.strategy",
                 "confluent.schema.validation.context.name", "confluent.value.schema.validation",
                 "confluent.value.subject.name.strategy", "deletion.protection.enable",
- "leader.failover.delay.ms", "min.acks", "schema.payload.validation");
+                "leader.failover.delay.ms", "min.acks", "schema.payload.validation");
     }
 
     @Test

@@ -63,7 +63,8 @@ class SlowDiskExchangeTest implements ControllerCalls {
             calls.getFirst().callback.accept(new Outcome.Answered<>(HelloResponse.newBuilder()
                     .setSlowDisks(STALLED.toByteString().concat(active.build().toByteString())).build()));
             calls.getLast().callback.accept(
-                    new Outcome.Answered<>(HelloResponse.newBuilder().setSlowDisks(STALLED.toByteString()).build()));
+                    new Outcome.Answered<>(
+                            HelloResponse.newBuilder().setSlowDisks(STALLED.toByteString()).build()));
         });
         assertThat(reported.getFirst().getStallVerdictsList()).isEqualTo(active.getVerdictsList());
         assertThat(reported.getFirst().getSlowDisksList()).isEqualTo(STALLED.getDisksList());

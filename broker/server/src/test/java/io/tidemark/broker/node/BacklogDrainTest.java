@@ -99,6 +99,7 @@ class BacklogDrainTest {
             long endOffset, boolean hasUnreplicatedAcks) {
         return new ReplicaReading(new TopicIdPartition(Uuid.ONE_UUID, partition, "events"), isLeader, false,
                 true, 3, isr, MIN_ISR, endOffset, 1, 0, highWatermark, highWatermark, endOffset,
-                new BackpressureView(endOffset - highWatermark, 0, Map.of(), null, "", false, hasUnreplicatedAcks));
+                new BackpressureView(endOffset - highWatermark, 0, Map.of(), null, "", false,
+                        hasUnreplicatedAcks));
     }
 }

@@ -50,20 +50,24 @@ public final class SimulatedSession {
         logEnds = new LogEndReporter(config.nodeId(), environment.shard(), replicas);
         registration = new BrokerRegistrationState(replicas::onRegistered, contact);
         stalls = new StallMonitor(environment.clock(),
-                new StuckShardDetector(shards, SimulatedShard::completedTasks, environment.clock(), _ -> 0), store,
+                new StuckShardDetector(shards, SimulatedShard::completedTasks, environment.clock(), _ -> 0),
+                store,
                 replicas.pendingOpenings(), images,
-                onDelay -> new DiskProbe(probes.disk, store.directories(), probes.clock, probes.thread, onDelay),
+                onDelay -> new DiskProbe(probes.disk, store.directories(), probes.clock, probes.thread,
+                        onDelay),
                 _ -> {}, _ -> {});
         client = new ControllerClient(environment, describe(config, store),
                 store.directories().getFirst().metaProperties().clusterId(),
                 new VoterAddresses(config.voters(), List.of(), config.listeners().controllerNames()),
                 SessionTiming.of(config), this::onDelta, registration);
-        client.watch(new LogStoreStatus(store, new DamagedReplicas(environment.clock()), logEnds, Runnable::run));
+        client.watch(
+                new LogStoreStatus(store, new DamagedReplicas(environment.clock()), logEnds, Runnable::run));
         client.reportStalls(stalls);
     }
 
     private BrokerDescription describe(NodeConfig config, LogStore store) {
-        return new BrokerDescription(config.nodeId(), BrokerDescription.newIncarnation(environment.randomness()),
+        return new BrokerDescription(config.nodeId(),
+                BrokerDescription.newIncarnation(environment.randomness()),
                 config.listeners().advertised(), Optional.empty(),
                 store.directories().stream().flatMap(each -> each.metaProperties().ids()).distinct().toList(),
                 BrokerDescription.UNCLEAN_SHUTDOWN);
@@ -88,7 +92,9 @@ public final class SimulatedSession {
     }
 
     /** Sends a change of an ISR, as {@link ReplicaService} does. */
-    public void propose(AlterPartitionRequestData request, Consumer<Outcome<AlterPartitionResponseData>> callback) {
-        ReplicaService.propose(new ForwardingToController(environment.shard(), client::forward), request, callback);
+    public void propose(AlterPartitionRequestData request,
+            Consumer<Outcome<AlterPartitionResponseData>> callback) {
+        ReplicaService.propose(new ForwardingToController(environment.shard(), client::forward), request,
+                callback);
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +16,8 @@ class StopBudgetTest {
 
     @ParameterizedTest
     @CsvSource({"deploy/docker-compose.yml, stop_grace_period: (\\d+)s",
-            "deploy/helm/tidemark/values.yaml, terminationGracePeriodSeconds: (\\d+)",
-            "deploy/app/src/main/dist/systemd/tidemark.service, TimeoutStopSec=(\\d+)s"})
+        "deploy/helm/tidemark/values.yaml, terminationGracePeriodSeconds: (\\d+)",
+        "deploy/app/src/main/dist/systemd/tidemark.service, TimeoutStopSec=(\\d+)s"})
     void noShippedFileKillsANodeWithinItsBudget(String file, String seconds) throws IOException {
         assertThat(Pattern.compile(seconds).matcher(Files.readString(ROOT.resolve(file))).results()
                 .map(each -> TimeUnit.SECONDS.toMillis(Long.parseLong(each.group(1))))).isNotEmpty()

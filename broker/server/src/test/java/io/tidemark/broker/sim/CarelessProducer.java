@@ -43,7 +43,8 @@ final class CarelessProducer {
     /** A broker closes the connection when it refuses a batch with acks=0. */
     private ProducerSocket socketAt(ClusterBroker.Incarnation incarnation) {
         return sockets.compute(incarnation.broker().id,
-                (_, known) -> known != null && known.isOpenAt(incarnation) ? known : new ProducerSocket(incarnation));
+                (_, known) -> known != null && known.isOpenAt(incarnation) ? known
+                        : new ProducerSocket(incarnation));
     }
 
     private void next() {

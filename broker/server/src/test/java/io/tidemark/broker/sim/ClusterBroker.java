@@ -130,7 +130,7 @@ public final class ClusterBroker {
             store = ratedDirectory == null ? openLogs()
                     : ratedDirectory.openLogs(id, random, world.faults, OPEN_SEGMENTS);
             contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs(),
- new Allowance(world.scheduler.clock(), () -> 0));
+                    new Allowance(world.scheduler.clock(), () -> 0));
             images = new MetadataCache(world.configOf(id), contact);
             replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards,
                     new ShardPlacement(id, shards.size(), _ -> 0), store, io,

@@ -18,7 +18,8 @@ final class IsrProposalChecks {
     private IsrProposalChecks() {}
 
     /** Lets the controller decide, and checks that no proposal for an earlier partition epoch has changed anything. */
-    static AlterPartitionResponseData decide(SimulatedController controller, AlterPartitionRequestData request) {
+    static AlterPartitionResponseData decide(SimulatedController controller,
+            AlterPartitionRequestData request) {
         ClusterImage before = controller.image();
         AlterPartitionResponseData response = controller.decide(new AlterPartition(), request);
         for (TopicData topic : request.topics()) {
@@ -26,7 +27,8 @@ final class IsrProposalChecks {
                 PartitionImage was = before.topics().partition(topic.topicId(), proposal.partitionIndex());
                 PartitionImage now = controller.image().topics().partition(topic.topicId(),
                         proposal.partitionIndex());
-                if (was != null && proposal.partitionEpoch() < was.partitionEpoch() && !was.equals(now))
+                if (was != null && proposal.partitionEpoch() < was.partitionEpoch()
+                        && !Objects.equals(was, now))
                     throw new AssertionError("the outdated proposal " + proposal + " has changed " + was);
             }
         }
@@ -50,7 +52,8 @@ final class IsrProposalChecks {
             return;
         long epochStart = led.log().endOffsetForEpoch(proposal.leaderEpoch() - 1).endOffset();
         for (BrokerState member : proposal.newIsrWithEpochs()) {
-            ClusterBroker.Incarnation follower = leader.broker().world.broker(member.brokerId()).incarnation();
+            ClusterBroker.Incarnation follower = leader.broker().world.broker(member.brokerId())
+                    .incarnation();
             if (follower == null || follower.epoch() != member.brokerEpoch()
                     || Objects.requireNonNull(led.registration()).isr().contains(member.brokerId()))
                 continue;

@@ -38,7 +38,7 @@ public final class ProduceFrames {
         return frame.flip();
     }
 
-    /** @param frame without its length */
+    /** Decodes a response frame without its length. */
     public static PartitionProduceResponse response(ByteBuffer frame) {
         ByteBuffer bytes = frame.duplicate();
         ResponseHeader.parse(bytes, ApiKeys.PRODUCE.responseHeaderVersion(VERSION));

@@ -68,9 +68,11 @@ public final class ProducePath {
     /** Fails if a request is unanswered later than this after its timeout. One to a process that has ended never is. */
     public void requireNoneOverdue(long extraMs) {
         for (TimedResponder each : unanswered) {
-            if (!incarnation.isOver() && clock.monotonicMs() > each.sinceMs + each.timeoutMs + GRACE_MS + extraMs)
-                throw new AssertionError("broker " + incarnation.broker().id + " has not answered a request of "
-                        + each.sinceMs + " ms within its timeout of " + each.timeoutMs + " ms");
+            if (!incarnation.isOver()
+                    && clock.monotonicMs() > each.sinceMs + each.timeoutMs + GRACE_MS + extraMs)
+                throw new AssertionError(
+                        "broker " + incarnation.broker().id + " has not answered a request of "
+                                + each.sinceMs + " ms within its timeout of " + each.timeoutMs + " ms");
         }
     }
 

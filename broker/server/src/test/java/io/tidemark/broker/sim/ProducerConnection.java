@@ -51,7 +51,8 @@ final class ProducerConnection implements ConnectionEvents {
             @Override
             public void onMessage(Object message) {
                 Call call = (Call) message;
-                call.request.arrive(incarnation, socket, result -> connection.send(new Response(call, result)));
+                call.request.arrive(incarnation, socket,
+                        result -> connection.send(new Response(call, result)));
             }
 
             @Override

@@ -57,8 +57,9 @@ final class ProducerSocket implements EmbeddedSocket.RemoteEnd {
         PartitionRegistration known = here == null || !here.isLeader() ? null : here.registration();
         if (response.baseOffset() >= 0 && known != null)
             answered.partition.history().appended(known.leaderEpoch(), incarnation.broker().id);
-        answered.callback.accept(new ProduceResult(Errors.forCode(response.errorCode()), response.errorMessage(),
-                response.baseOffset(), -1, response.logAppendTimeMs(), response.logStartOffset()));
+        answered.callback
+                .accept(new ProduceResult(Errors.forCode(response.errorCode()), response.errorMessage(),
+                        response.baseOffset(), -1, response.logAppendTimeMs(), response.logStartOffset()));
     }
 
     @Override

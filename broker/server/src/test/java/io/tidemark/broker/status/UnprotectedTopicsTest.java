@@ -53,7 +53,8 @@ class UnprotectedTopicsTest {
         SimulatedClock clock = new SimulatedClock();
         clock.advanceMs(SystemClock.INSTANCE.monotonicMs() + ms - clock.monotonicMs());
         CompletableFuture<NodeStatusResponse> status = new CompletableFuture<>();
-        OperationClient.askAboutCluster(new UnprotectedTopics(broker.host, broker.images, clock), status::complete);
+        OperationClient.askAboutCluster(new UnprotectedTopics(broker.host, broker.images, clock),
+                status::complete);
         return status.get(20, TimeUnit.SECONDS).getUnprotectedTopicsList().stream()
                 .map(UnprotectedTopic::getTopic).toList();
     }

@@ -60,7 +60,8 @@ final class DescribeConfigsCommand extends ConnectingCommand {
             throws CommandException {
         Map<String, ConfigEntry> configs = new TreeMap<>(ResourceConfigs.read(client, chosen));
         if (chosen.type() == ConfigResource.Type.TOPIC)
-            UnlistedTopicConfigs.read(client, chosen.name()).forEach(each -> configs.putIfAbsent(each.name(), each));
+            UnlistedTopicConfigs.read(client, chosen.name())
+                    .forEach(each -> configs.putIfAbsent(each.name(), each));
         return configs;
     }
 

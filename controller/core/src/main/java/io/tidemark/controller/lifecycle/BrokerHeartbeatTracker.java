@@ -85,7 +85,7 @@ final class BrokerHeartbeatTracker {
     Set<Integer> responsive(long nowNanos) {
         return byContact.values().stream()
                 .filter(each -> !each.isExtended()
- && nowNanos - each.contactNanos() < timeoutNanos + extraNanos.getAsLong())
+                        && nowNanos - each.contactNanos() < timeoutNanos + extraNanos.getAsLong())
                 .map(BrokerHeartbeatState::brokerId).collect(Collectors.toSet());
     }
 

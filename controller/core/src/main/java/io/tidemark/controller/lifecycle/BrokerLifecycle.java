@@ -1,7 +1,5 @@
 package io.tidemark.controller.lifecycle;
 
-import io.tidemark.common.status.StallVerdict;
-import java.util.List;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -10,6 +8,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.status.StallVerdict;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.PeriodicSweep;
 import io.tidemark.controller.active.QuorumController;
@@ -19,6 +18,7 @@ import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.partition.UncleanElectionSweep;
 import io.tidemark.controller.decision.partition.UnregisterBrokerSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +62,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
      */
     public BrokerLifecycle(Shard shard, Clock clock, NodeConfig config, QuorumController controller,
             PortProbe port, FormerController former, Allowance allowance, BooleanSupplier hasLostMajority,
- IntSupplier doubtMs) {
+            IntSupplier doubtMs) {
         this.shard = shard;
         this.controller = controller;
         SessionTimes times = new SessionTimes(config, allowance, hasLostMajority, doubtMs);

@@ -52,7 +52,7 @@ final class Fencing {
 
     Fencing(Shard shard, Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker,
             BrokerSweeps sweeps, PortProbeQueue probes, FormerController former, SessionTimes times,
- BrokerReturns returns) {
+            BrokerReturns returns) {
         this.times = times;
         this.returns = returns;
         this.shard = shard;
@@ -137,7 +137,8 @@ final class Fencing {
                 : Math.min(nextDelayMs - overdueMs, times.sessionMs());
         tracker.extend(state, now, now + TimeUnit.MILLISECONDS.toNanos(waitMs));
         returns.onReplaced(broker.id());
-        SilentBrokerSweep sweep = new SilentBrokerSweep(broker.id(), state.brokerEpoch(), tracker.responsive(now),
+        SilentBrokerSweep sweep = new SilentBrokerSweep(broker.id(), state.brokerEpoch(),
+                tracker.responsive(now),
                 topic -> delays.ofTopic(topic) > overdueMs);
         var _ = sweeps.begin(Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
             if (outcome instanceof Outcome.Answered)
@@ -148,9 +149,11 @@ final class Fencing {
 
     private void onRelieved(BrokerHeartbeatState state, int kept, boolean isFirst) {
         if (kept > 0 && isFirst)
-            LOG.info("Broker {} is silent; it keeps {} partitions until their leader.failover.delay.ms is over",
+            LOG.info(
+                    "Broker {} is silent; it keeps {} partitions until their leader.failover.delay.ms is over",
                     state.brokerId(), kept);
-        if (kept == 0 && state.isExtended() && state.equals(tracker.find(state.brokerId(), state.brokerEpoch())))
+        if (kept == 0 && state.isExtended()
+                && state.equals(tracker.find(state.brokerId(), state.brokerEpoch())))
             fenceSilent(state);
     }
 

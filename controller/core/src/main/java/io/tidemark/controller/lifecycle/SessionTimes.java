@@ -20,7 +20,8 @@ final class SessionTimes {
     private final IntSupplier doubtMs;
 
     /** As {@link BrokerLifecycle#BrokerLifecycle}. */
-    SessionTimes(NodeConfig config, Allowance allowance, BooleanSupplier hasLostMajority, IntSupplier doubtMs) {
+    SessionTimes(NodeConfig config, Allowance allowance, BooleanSupplier hasLostMajority,
+            IntSupplier doubtMs) {
         sessionMs = config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
         intervalMs = config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS);
         fileDelayMs = config.get(ReplicationKeys.LEADER_FAILOVER_DELAY_MS);

@@ -87,8 +87,10 @@ final class StallExplanations {
                     continue;
                 Reason reason = byLength
                         .computeIfAbsent(verdict.getStalledMs(), ms -> Optional.ofNullable(after.apply(ms)))
-                        .map(successors -> rules.judge(successors, topic, partition)).orElse(Reason.TOLERATED);
-                verdicts.add(verdict.setReason(reason).setUntilMs(untilMs(reason, delays, topic)).build(), index);
+                        .map(successors -> rules.judge(successors, topic, partition))
+                        .orElse(Reason.TOLERATED);
+                verdicts.add(verdict.setReason(reason).setUntilMs(untilMs(reason, delays, topic)).build(),
+                        index);
             }
         }
         return verdicts.toList();
@@ -115,7 +117,8 @@ final class StallExplanations {
         for (StalledDirectory directory : stalled.directories()) {
             for (StalledTopic topic : directory.getTopicsList())
                 topic.getPartitionsList().forEach(each -> stalledMs
-                        .merge(new TopicPartition(topic.getName(), each), directory.getStalledMs(), Math::max));
+                        .merge(new TopicPartition(topic.getName(), each), directory.getStalledMs(),
+                                Math::max));
         }
         return stalledMs;
     }

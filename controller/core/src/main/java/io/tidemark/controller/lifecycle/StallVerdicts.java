@@ -1,11 +1,11 @@
 package io.tidemark.controller.lifecycle;
 
-import java.util.SortedSet;
-import java.util.TreeSet;
 import io.tidemark.common.status.StallVerdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Collects verdicts about partitions, and joins those of a topic that are alike. Not thread-safe. */
 final class StallVerdicts {

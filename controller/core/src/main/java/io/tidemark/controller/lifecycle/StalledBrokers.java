@@ -1,9 +1,9 @@
 package io.tidemark.controller.lifecycle;
 
-import io.tidemark.common.status.StallVerdict;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.common.status.StallVerdict;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.FailoverDelays;
 import io.tidemark.controller.call.StallReport;
@@ -58,7 +58,8 @@ final class StalledBrokers {
             for (ComparedDirectory directory : directories) {
                 for (StalledTopic topic : directory.topics)
                     topic.getPartitionsList().forEach(
-                            each -> named.put(new TopicPartition(topic.getName(), each), directory.successors));
+                            each -> named.put(new TopicPartition(topic.getName(), each),
+                                    directory.successors));
             }
             return partition -> named.getOrDefault(partition, ofStuckShard);
         }
@@ -121,7 +122,8 @@ final class StalledBrokers {
     List<StallVerdict> verdicts() {
         Stream<StallVerdict> current = conditions.entrySet().stream()
                 .filter(each -> needsSuccessors(each.getKey(), each.getValue())
-                        && clock.monotonicMs() - each.getValue().atMs() <= times.sessionMs() + times.extraMs())
+                        && clock.monotonicMs() - each.getValue().atMs() <= times.sessionMs()
+                                + times.extraMs())
                 .flatMap(each -> explanations.ofLeaders(each.getKey(), each.getValue(),
                         delays -> successors(each.getValue(), delays.all())).stream());
         return Stream.concat(current, explanations.ofMoved()).limit(StallVerdicts.MAX_VERDICTS).toList();
@@ -148,7 +150,8 @@ final class StalledBrokers {
         Comparison comparison = compare(broker.id(), stalled, delays.all());
         if (!comparison.hasBetterBroker() || comparison.equals(swept.put(broker.id(), comparison)))
             return;
-        StalledBrokerSweep sweep = new StalledBrokerSweep(broker.id(), broker.epoch(), comparison.byPartition(),
+        StalledBrokerSweep sweep = new StalledBrokerSweep(broker.id(), broker.epoch(),
+                comparison.byPartition(),
                 delays, comparison.staysUnfenced());
         sweeps.begin(BrokerSweeps.Kind.RELIEVE, broker.id(), sweep, () -> {}, outcome -> {
             if (outcome instanceof Outcome.Answered<?>)
@@ -176,7 +179,8 @@ final class StalledBrokers {
             NavigableSet<Integer> delaysMs) {
         long toleratedMs = times.toleratedStallMs();
         return stalledMs -> {
-            Integer expiredDelayMs = delaysMs.floor(Math.clamp(stalledMs - toleratedMs, -1, Integer.MAX_VALUE));
+            Integer expiredDelayMs = delaysMs
+                    .floor(Math.clamp(stalledMs - toleratedMs, -1, Integer.MAX_VALUE));
             return expiredDelayMs == null ? null
                     : new Successors(brokers(each -> each.hasWorkedDuring(stalledMs, stalled.atMs())),
                             brokers(each -> each.isBetterThan(stalledMs, stalled.atMs())),

@@ -259,7 +259,8 @@ class DeferredFencingTest {
 
     private long msUntilMoved(IntFunction<PartitionImage> topic) {
         long beganMs = fixture.scheduler().clock().elapsedMs();
-        fixture.scheduler().runUntil("the leader moves", () -> topic.apply(0).leader() == 2, 10_000, 1_000_000);
+        fixture.scheduler().runUntil("the leader moves", () -> topic.apply(0).leader() == 2, 10_000,
+                1_000_000);
         return fixture.scheduler().clock().elapsedMs() - beganMs;
     }
 

@@ -65,8 +65,10 @@ class HeartbeatLeaseTest {
     private long silenceWithOneTopicDelayed(HeartbeatingBroker broker) {
         Uuid clicks = new Uuid(47, 11);
         fixture.topic(new int[] {1, 2});
-        fixture.write(List.of(Events.topic(clicks, "clicks"), Events.created(Events.partition(clicks, 0, 1, 2)),
-                Events.config(ConfigResourceType.TOPIC, "clicks", Map.of("leader.failover.delay.ms", "7000"))));
+        fixture.write(
+                List.of(Events.topic(clicks, "clicks"), Events.created(Events.partition(clicks, 0, 1, 2)),
+                        Events.config(ConfigResourceType.TOPIC, "clicks",
+                                Map.of("leader.failover.delay.ms", "7000"))));
         long before = fixture.endOffset();
         broker.hang();
         fixture.runForMs(2_000);

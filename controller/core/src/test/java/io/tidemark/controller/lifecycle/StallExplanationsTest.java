@@ -76,8 +76,10 @@ class StallExplanationsTest {
     void aLeaderStaysForItsTopicsDelay() {
         fixture.topic(new int[] {1, 2, 3});
         fixture.write(List.of(MetadataRecord.newBuilder()
-                .setConfigChanged(ConfigChanged.newBuilder().setType(ConfigResourceType.TOPIC).setName("orders")
-                        .addEntries(ConfigEntry.newBuilder().setKey("leader.failover.delay.ms").setValue("7000")))
+                .setConfigChanged(
+                        ConfigChanged.newBuilder().setType(ConfigResourceType.TOPIC).setName("orders")
+                                .addEntries(ConfigEntry.newBuilder().setKey("leader.failover.delay.ms")
+                                        .setValue("7000")))
                 .build()));
         getsStuck(1);
         assertThat(expectAfterMs(8_000, Reason.DELAYED).getUntilMs()).isBetween(8_000L, 8_500L);
@@ -108,7 +110,8 @@ class StallExplanationsTest {
         fixture.topic(new int[] {1, 2, 3});
         getsStuck(1);
         getsStuck(2);
-        assertThat(expectAfterMs(5_000, Reason.TOO_FEW_REPLICAS).getUntilMs()).isEqualTo(StalledBrokers.LASTING_MS);
+        assertThat(expectAfterMs(5_000, Reason.TOO_FEW_REPLICAS).getUntilMs())
+                .isEqualTo(StalledBrokers.LASTING_MS);
         expectAfterMs(5_000, Reason.MOVED);
     }
 

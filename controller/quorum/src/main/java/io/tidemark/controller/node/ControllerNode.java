@@ -1,6 +1,5 @@
 package io.tidemark.controller.node;
 
-import io.tidemark.common.status.SlowDisks;
 import com.google.protobuf.ByteString;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.config.DynamicBrokerConfig;
@@ -26,6 +25,7 @@ import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.status.SlowDisks;
 import io.tidemark.common.tls.CertificateMonitor;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.common.tls.StoreExchange;
@@ -250,7 +250,8 @@ public final class ControllerNode implements AutoCloseable {
                 env.allowance(), () -> raft.hasLostMajority(active.committed().quorum().voters().keySet()),
                 () -> raft.leadershipDoubtMs(active.committed().quorum().voters().keySet()));
         SlowDiskReports disks = new SlowDiskReports(clock, () -> env.slowDisks().get()
-                .concat(SlowDisks.newBuilder().addAllVerdicts(lifecycle.stallVerdicts()).build().toByteString()));
+                .concat(SlowDisks.newBuilder().addAllVerdicts(lifecycle.stallVerdicts()).build()
+                        .toByteString()));
         QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
                 identity, others);
         HelloHandler hellos = new HelloHandler(identity, () -> exchange.votersOr(admission.voters()));

@@ -75,7 +75,7 @@ final class ModelControllerNode implements FaultTarget {
         private void serve() {
             BrokerLifecycle lifecycle = new BrokerLifecycle(shard, clock, config, controller,
                     new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(),
- new Allowance(clock, () -> 0), () -> false, () -> 0);
+                    new Allowance(clock, () -> 0), () -> false, () -> 0);
             controller.addActivationListener(this);
             controller.addActivationListener(lifecycle);
             controller.addActivationListener(balance);

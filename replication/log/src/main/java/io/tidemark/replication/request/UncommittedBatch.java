@@ -7,4 +7,4 @@ package io.tidemark.replication.request;
  * @param success the result if it is committed
  * @param deadlineMs when its request times out, by the monotonic clock
  */
-public record UncommittedBatch(int leaderEpoch, ProduceResult success,  long deadlineMs) {}
+public record UncommittedBatch(int leaderEpoch, ProduceResult success, long deadlineMs) {}

@@ -101,7 +101,7 @@ final class CatchUpPace {
         if (elapsedMs < periodMs)
             return nowMs;
         boolean isBusy = elapsedMs < 2 * periodMs && Math.max(writtenBytes, copiedBytes) >= MIN_PERIOD_BYTES;
-        if (!isBusy || writtenBytes == 0 || nowMs < restUntilMs )
+        if (!isBusy || writtenBytes == 0 || nowMs < restUntilMs)
             bytesPerMs = 0;
         else if (bytesPerMs == 0)
             beginIfNeeded(writtenBytes / (double) elapsedMs, copiedBytes / (double) elapsedMs);

@@ -32,7 +32,8 @@ final class HeldWrites {
         long arrival;
     }
 
-    private static final Comparator<Backlog> IN_TURN = Comparator.<Backlog>comparingLong(each -> each.finishTag)
+    private static final Comparator<Backlog> IN_TURN = Comparator
+            .<Backlog>comparingLong(each -> each.finishTag)
             .thenComparingLong(each -> each.arrival);
 
     private final NavigableSet<Backlog> turns = new TreeSet<>(IN_TURN);

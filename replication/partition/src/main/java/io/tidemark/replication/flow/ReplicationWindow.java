@@ -43,7 +43,8 @@ final class ReplicationWindow {
         this.shared = shared;
         this.isAwaitingTransfers = isAwaitingTransfers;
         replicated = new RecentBytes(shared.limits().windowMs(), shared.nowMs());
-        sustained = new RecentBytes(WINDOWS_PER_SUSTAINED_PERIOD * shared.limits().windowMs(), shared.nowMs());
+        sustained = new RecentBytes(WINDOWS_PER_SUSTAINED_PERIOD * shared.limits().windowMs(),
+                shared.nowMs());
     }
 
     long unreplicatedBytes() {
@@ -65,7 +66,8 @@ final class ReplicationWindow {
         if (bytes > creditBytes)
             return false;
         long nowMs = shared.nowMs();
-        double bytesPerMs = Math.min(replicated.get(nowMs), sustained.get(nowMs) / (double) WINDOWS_PER_SUSTAINED_PERIOD)
+        double bytesPerMs = Math.min((double) replicated.get(nowMs),
+                sustained.get(nowMs) / (double) WINDOWS_PER_SUSTAINED_PERIOD)
                 / shared.limits().windowMs();
         return unreplicatedBytes <= bytesPerMs * (deadlineMs - nowMs);
     }

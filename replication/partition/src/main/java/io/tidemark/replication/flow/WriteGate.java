@@ -49,7 +49,8 @@ public final class WriteGate {
             shared.markSaturated();
         }
         WaitCause cause = causeToWait(write, false);
-        boolean isNext = held.isEmpty() || (!write.awaitsReplication() && !held.hasWriteOf(write.connection()));
+        boolean isNext = held.isEmpty()
+                || (!write.awaitsReplication() && !held.hasWriteOf(write.connection()));
         if (cause == null && isNext) {
             pass(write);
             return;
@@ -104,7 +105,8 @@ public final class WriteGate {
     }
 
     public BackpressureView view() {
-        return held.view(window.unreplicatedBytes(), catchUp != null && catchUp.isPaced(), hasUnreplicatedAcks,
+        return held.view(window.unreplicatedBytes(), catchUp != null && catchUp.isPaced(),
+                hasUnreplicatedAcks,
                 shared.nowMs());
     }
 

@@ -28,7 +28,8 @@ public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, Clu
 
     /** Returns this context with the state that all shards of the broker share. */
     public IsrContext with(SlowBrokers slow) {
-        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, slow, silence, transfers,
+        return new IsrContext(shard, clock, limits, cluster, proposer, silentBrokers, slow, silence,
+                transfers,
                 window);
     }
 

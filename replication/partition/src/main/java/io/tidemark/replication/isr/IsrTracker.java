@@ -288,7 +288,7 @@ public final class IsrTracker {
         if (isMember(brokerId) || !negotiation.isFree())
             return;
         BrokerIds joined = policy.withJoiners(registration.isr());
-        if (joined.contains(brokerId) )
+        if (joined.contains(brokerId))
             negotiation.propose(registration, joined);
     }
 

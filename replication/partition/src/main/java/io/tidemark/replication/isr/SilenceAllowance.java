@@ -1,9 +1,9 @@
 package io.tidemark.replication.isr;
 
+import com.carrotsearch.hppc.IntLongHashMap;
 import io.tidemark.common.port.delay.TimerLag;
 import io.tidemark.replication.replica.ReplicationLimits;
 import java.util.function.IntSupplier;
-import com.carrotsearch.hppc.IntLongHashMap;
 
 /**
  * How long a member may fetch nothing of a partition before it counts as silent. That is

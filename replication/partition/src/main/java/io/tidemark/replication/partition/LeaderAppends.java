@@ -170,7 +170,8 @@ final class LeaderAppends {
         if (request.origin() == AppendOrigin.CLIENT)
             recordRefused(request.records());
         request.refuse(error == Errors.KAFKA_STORAGE_ERROR ? tiering.withoutRoom()
-                : ProduceResult.failed(mayBeOutdated(request, error) ? Errors.NOT_LEADER_OR_FOLLOWER : error));
+                : ProduceResult
+                        .failed(mayBeOutdated(request, error) ? Errors.NOT_LEADER_OR_FOLLOWER : error));
     }
 
     private void refuse(ProduceRequest request, Errors error, String why) {
@@ -180,12 +181,14 @@ final class LeaderAppends {
 
     /** Returns whether a client's batch may seem wrong only because a successor has the batches before it. */
     private boolean mayBeOutdated(ProduceRequest request, Errors error) {
-        return request.origin() == AppendOrigin.CLIENT && OF_PRODUCER_STATE.contains(error) && !isCertainToLead();
+        return request.origin() == AppendOrigin.CLIENT && OF_PRODUCER_STATE.contains(error)
+                && !isCertainToLead();
     }
 
     /** The lease rests on the newest image, which may have ended this epoch without the shard knowing yet. */
     boolean isCertainToLead() {
-        return isr.holdsLease() && !context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch());
+        return isr.holdsLease()
+                && !context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch());
     }
 
     /** Records a client's refused batch, so that later batches of its producer are refused until it is retried. */

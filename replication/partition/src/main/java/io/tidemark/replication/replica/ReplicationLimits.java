@@ -18,7 +18,8 @@ package io.tidemark.replication.replica;
  * @param shards the number of the node's shards, which share its links to the followers
  */
 public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long warmUpMs, long isrRetryMs,
-        long ioRetryMs, int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs,
+        long ioRetryMs, int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes,
+        long flushCheckMs,
         int shards) {
 
     public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 5_000, 100, 20,

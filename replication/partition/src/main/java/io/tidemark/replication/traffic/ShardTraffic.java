@@ -1,10 +1,10 @@
 package io.tidemark.replication.traffic;
 
-import java.util.List;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;

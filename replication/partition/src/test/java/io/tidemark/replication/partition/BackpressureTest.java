@@ -263,7 +263,8 @@ class BackpressureTest {
         it.passMs(400);
         assertThat(write.hasProceeded).isFalse();
         followersReach(FIRST_WINDOW);
-        assertThat(write.results.results).extracting(ProduceResult::baseOffset).containsExactly(FIRST_WINDOW + 1L);
+        assertThat(write.results.results).extracting(ProduceResult::baseOffset)
+                .containsExactly(FIRST_WINDOW + 1L);
     }
 
     @Test
@@ -290,6 +291,7 @@ class BackpressureTest {
         followersReach(FIRST_WINDOW);
         followersReach(it.log.logEndOffset());
         it.passMs(10_000);
-        assertThat(view()).isEqualTo(new BackpressureView(0, 0, Map.of(WaitCause.REPLICATION, 300L), null, "", false, false));
+        assertThat(view()).isEqualTo(
+                new BackpressureView(0, 0, Map.of(WaitCause.REPLICATION, 300L), null, "", false, false));
     }
 }

@@ -261,7 +261,6 @@ class IsrUnderLoadTest {
         assertThat(it.proposed).isEmpty();
     }
 
-
     /** Broker 3 takes 400 ms for each batch. */
     private void saturateFor15Seconds(int msOfBroker2, int fetchBytesOfBroker3) {
         it.lead(1, 1, 2, 3);

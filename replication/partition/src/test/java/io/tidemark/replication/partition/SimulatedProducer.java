@@ -92,7 +92,8 @@ final class SimulatedProducer {
         incarnation.partition.admit(new SimulatedWrite(incarnation.partition,
                 new ProduceRequest(batch(), AppendOrigin.CLIENT, acks, 300 + random.nextInt(300),
                         ProduceRequest.ANY_EPOCH, check),
-                () -> !careless && attempt != thisAttempt).arrivedAt(simulation.scheduler.clock().monotonicMs()));
+                () -> !careless && attempt != thisAttempt)
+                .arrivedAt(simulation.scheduler.clock().monotonicMs()));
     }
 
     private ByteBuffer batch() {

@@ -75,7 +75,8 @@ class SlowDiskTest implements DirectoryWrites {
         write.admit(it);
         it.passMs(1_100);
         assertThat(write.isDropped).isTrue();
-        assertThat(it.call(it.partition::backpressure).heldMsByCause()).isEqualTo(Map.of(WaitCause.DISK, 1_000L));
+        assertThat(it.call(it.partition::backpressure).heldMsByCause())
+                .isEqualTo(Map.of(WaitCause.DISK, 1_000L));
     }
 
     private TestWrite writeOf(String writer, Partition partition, int acks, int bytes) {
@@ -103,7 +104,8 @@ class SlowDiskTest implements DirectoryWrites {
     void connectionsGetEqualRatesHoweverManyPartitionsTheyWriteTo() {
         bytesPerMs = 1_000;
         List<Partition> wide = IntStream.range(0, 40)
-                .mapToObj(each -> it.open(new TopicIdPartition(new Uuid(7, each), 0, "wide" + each))).toList();
+                .mapToObj(each -> it.open(new TopicIdPartition(new Uuid(7, each), 0, "wide" + each)))
+                .toList();
         for (Partition each : wide) {
             it.run(() -> each.assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1), BrokerIds.of(1))));
             writeOf("wide", each, 1, BATCH_BYTES);
@@ -150,7 +152,8 @@ class SlowDiskTest implements DirectoryWrites {
 
     private ReplicaFetching followPartition(int number) {
         Partition replica = it.open(new TopicIdPartition(new Uuid(7, 7), number, "wide"));
-        it.run(() -> replica.assign(new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2), BrokerIds.of(1, 2))));
+        it.run(() -> replica
+                .assign(new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2), BrokerIds.of(1, 2))));
         return replica.fetching();
     }
 

@@ -42,7 +42,7 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
     public boolean accepts(byte[] input) {
         FuzzInput in = new FuzzInput(input);
         RawTaggedField field = new RawTaggedField(FIRST_TAG + in.index(256), in.rest());
-        return isPipelining(field) || isStallReport(field) || isLease(field) 
+        return isPipelining(field) || isStallReport(field) || isLease(field)
                 || ShardHints.of(with(field, new FetchResponseData.PartitionData())) != ShardHints.NONE;
     }
 
@@ -71,7 +71,8 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
 
     private static boolean isLease(RawTaggedField field) {
         LeaseTerms terms = LeaseTerms.read(with(field, new BrokerHeartbeatResponseData()));
-        assertThat(List.of(terms.doubtMs(), terms.sessionMs(), terms.failoverDelayMs())).allMatch(ms -> ms >= 0);
+        assertThat(List.of(terms.doubtMs(), terms.sessionMs(), terms.failoverDelayMs()))
+                .allMatch(ms -> ms >= 0);
         return !terms.equals(LeaseTerms.NONE);
     }
 

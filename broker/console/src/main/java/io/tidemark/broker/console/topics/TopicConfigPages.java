@@ -85,8 +85,10 @@ public final class TopicConfigPages {
     }
 
     private static Config read(Visit visit) throws CommandException {
-        Config listed = visit.cluster().await(visit.cluster().admin().describeConfigs(List.of(resource(visit)),
-                new DescribeConfigsOptions().includeDocumentation(true).includeSynonyms(true)).all()).values()
+        Config listed = visit.cluster()
+                .await(visit.cluster().admin().describeConfigs(List.of(resource(visit)),
+                        new DescribeConfigsOptions().includeDocumentation(true).includeSynonyms(true)).all())
+                .values()
                 .iterator().next();
         return new Config(Stream.concat(listed.entries().stream(),
                 UnlistedTopicConfigs.read(visit.cluster(), visit.require("name")).stream()

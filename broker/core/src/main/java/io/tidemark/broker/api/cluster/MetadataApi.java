@@ -122,8 +122,9 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
      */
     private List<BrokerImage> preferred(ClusterView view, MetadataResponseData response) {
         List<BrokerImage> reachable = view.reachable();
-        if (!images.hasStaleLeaders() || response.topics().stream().flatMap(each -> each.partitions().stream())
-                .anyMatch(each -> each.leaderId() == images.brokerId()))
+        if (!images.hasStaleLeaders()
+                || response.topics().stream().flatMap(each -> each.partitions().stream())
+                        .anyMatch(each -> each.leaderId() == images.brokerId()))
             return reachable;
         List<BrokerImage> others = reachable.stream().filter(each -> each.id() != images.brokerId()).toList();
         return others.isEmpty() ? reachable : others;

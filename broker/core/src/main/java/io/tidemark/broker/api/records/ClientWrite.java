@@ -63,6 +63,6 @@ record ClientWrite(Partition partition, PartitionAppend append, ApiRequest<Produ
     public void drop() {
         partition.recordRefused(append.openBatch());
         append.refuse(Errors.REQUEST_TIMED_OUT,
- "The batch was not appended, since the disk or the followers had no room in time.");
+                "The batch was not appended, since the disk or the followers had no room in time.");
     }
 }

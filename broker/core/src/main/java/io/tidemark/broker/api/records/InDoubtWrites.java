@@ -87,7 +87,7 @@ final class InDoubtWrites {
         shard.requireOwner(this);
         InDoubtWrite write = new InDoubtWrite(partition, batch, failure, listener, batch.deadlineMs())
                 .waitingFrom(clock.monotonicMs());
-        if (writes.size() < MAX_WRITES  && mayWait(write) && schedulePoll(0))
+        if (writes.size() < MAX_WRITES && mayWait(write) && schedulePoll(0))
             writes.add(write);
         else
             listener.answered(failure);
@@ -168,7 +168,7 @@ final class InDoubtWrites {
         };
         answer(write -> resultOf(write, logOf.apply(write)));
         // The new leader has these batches, and is waiting for slow followers. An error now would certainly duplicate them.
-        writes.replaceAll(write -> logOf.apply(write) != null 
+        writes.replaceAll(write -> logOf.apply(write) != null
                 ? write.waitingFrom(clock.monotonicMs()) : write);
     }
 

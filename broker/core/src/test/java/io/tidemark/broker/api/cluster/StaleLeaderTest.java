@@ -86,7 +86,8 @@ class StaleLeaderTest {
             brokers(List.of());
             broker.reassign(doubted.topicId(), List.of(TestBroker.OTHER, TestBroker.SELF));
             MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, 12);
-            assertThat(response.topics().find("t").partitions().getFirst().leaderId()).isEqualTo(TestBroker.OTHER);
+            assertThat(response.topics().find("t").partitions().getFirst().leaderId())
+                    .isEqualTo(TestBroker.OTHER);
         }
     }
 
@@ -104,7 +105,8 @@ class StaleLeaderTest {
         broker.expireSession();
         assertThat(brokers(null)).contains(TestBroker.SELF);
         assertThat(brokers(List.of(new MetadataRequestTopic().setTopicId(clicks)))).contains(TestBroker.SELF);
-        assertThat(brokers(List.of(new MetadataRequestTopic().setName("t")))).containsExactly(TestBroker.OTHER);
+        assertThat(brokers(List.of(new MetadataRequestTopic().setName("t"))))
+                .containsExactly(TestBroker.OTHER);
     }
 
     @ParameterizedTest

@@ -174,11 +174,13 @@ class HeldBackProduceTest {
     }
 
     private Errors errorWithin(int timeoutMs, RawClient client, int acks) throws Exception {
-        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(T0, new byte[100]));
+        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE,
+                new SimpleRecord(T0, new byte[100]));
         client.send(broker.frame(ApiKeys.PRODUCE, BY_NAME_VERSION,
                 produce(acks, to("t", id, part(0, records))).setTimeoutMs(timeoutMs)));
         ProduceResponseData response = broker.receive(client, ApiKeys.PRODUCE, BY_NAME_VERSION);
-        return Errors.forCode(response.responses().iterator().next().partitionResponses().getFirst().errorCode());
+        return Errors
+                .forCode(response.responses().iterator().next().partitionResponses().getFirst().errorCode());
     }
 
     private long heldMs() throws Exception {

@@ -75,7 +75,8 @@ class NewLeaderWritesTest {
     @Test
     void idempotentProducerIsToldToRetry() throws Exception {
         try (RawClient client = broker.connect()) {
-            MemoryRecords batch = MemoryRecords.readableRecords(Batches.idempotent(7, (short) 0, 0, T0, new byte[1]));
+            MemoryRecords batch = MemoryRecords
+                    .readableRecords(Batches.idempotent(7, (short) 0, 0, T0, new byte[1]));
             client.send(broker.frame(ApiKeys.PRODUCE, NEW_VERSION,
                     produce(-1, to("slow", slow, part(0, batch))).setTimeoutMs(Integer.MAX_VALUE)));
             assertThat(error(receive(client, NEW_VERSION))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);

@@ -361,7 +361,8 @@ class ProduceApiTest {
         try (RawClient client = broker.connect()) {
             IntFunction<byte[]> write = bytes -> broker.frame(ApiKeys.PRODUCE, BY_ID_VERSION,
                     produce(acks, to("two", two, part(0,
-                            MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(T0, new byte[bytes])))))
+                            MemoryRecords.withRecords(Compression.NONE,
+                                    new SimpleRecord(T0, new byte[bytes])))))
                             .setTimeoutMs(60_000));
             client.send(write.apply(1_000_000));
             Waits.until("the first is appended", () -> broker.endOf("two", 0) == 1);

@@ -68,7 +68,8 @@ final class FailoverBroker {
         final SimulatedShard metadataShard = process.shard(process + " metadata");
         final List<SimulatedShard> shards = Stream.generate(() -> process.shard(process + " data"))
                 .limit(1 + random.nextInt(2)).toList();
-        final HangingDisk volumes = new HangingDisk(disk, directories, process, shards, clock, hasQueuedWrites);
+        final HangingDisk volumes = new HangingDisk(disk, directories, process, shards, clock,
+                hasQueuedWrites);
         final LogStore store = openLogs(volumes);
         final MetadataCache images;
         final ReplicaHost replicas;
@@ -87,7 +88,8 @@ final class FailoverBroker {
                     index -> fetchers(shards.get(index)), this::propose, _ -> RepairSource.NONE,
                     DamageListener.NONE, (context, _) -> context));
             ClientEnvironment environment = new ClientEnvironment(metadataShard,
-                    new AdaptiveTimeouts(new ObservedCalls(metadataShard), clock, allowance::ms), clock, random, io,
+                    new AdaptiveTimeouts(new ObservedCalls(metadataShard), clock, allowance::ms), clock,
+                    random, io,
                     world.faults);
             session = metadataShard.call(() -> new SimulatedSession(config, environment, contact, images,
                     replicas, store, shards, volumes.probePorts()));
@@ -116,11 +118,13 @@ final class FailoverBroker {
         }
 
         private void serve() {
-            FetchSessionFactory sessions = new FetchSessionFactory(images, replicas, MemoryBudget.unlimited());
+            FetchSessionFactory sessions = new FetchSessionFactory(images, replicas,
+                    MemoryBudget.unlimited());
             SimulatedShard shard = shards.getFirst();
             host.listen(SimulatedLink.PORT, shard, connection -> new SimulatedFetchHandler(connection, shard,
                     sessions, ++fetchSessions, true, this::onFollowerRequest));
-            Peers peers = SimulatedPeers.of(shard, peer -> images.isAlive(peer) ? address(peer) : Optional.empty(),
+            Peers peers = SimulatedPeers.of(shard,
+                    peer -> images.isAlive(peer) ? address(peer) : Optional.empty(),
                     connector(shard));
             host.listen(ProducePort.PORT, shard, new ProducePort(world, this, config, peers)::accept);
         }
@@ -140,7 +144,8 @@ final class FailoverBroker {
         ObservedCalls(SimulatedShard shard) {
             this.shard = shard;
             calls = new SimulatedCalls(host, shard, random, lives, world.quorum::host,
-                    () -> HelloRequest.newBuilder().setNodeId(id).setClusterId(FailoverWorld.CLUSTER_ID).build());
+                    () -> HelloRequest.newBuilder().setNodeId(id).setClusterId(FailoverWorld.CLUSTER_ID)
+                            .build());
         }
 
         @Override
@@ -185,7 +190,8 @@ final class FailoverBroker {
         clock = world.scheduler.clock();
         random = world.random.fork(host.name());
         disk = new SimulatedDisk(random.nextLong()).withClock(clock);
-        directories = IntStream.range(0, setup.directories()).mapToObj(each -> Path.of("/data-" + each)).toList();
+        directories = IntStream.range(0, setup.directories()).mapToObj(each -> Path.of("/data-" + each))
+                .toList();
         hasQueuedWrites = setup.hasQueuedWrites();
         config = NodeConfigs.of("node.id=" + id, "process.roles=broker", FailoverWorld.QUORUM_SETTINGS,
                 "listeners=PLAINTEXT://" + host + ":" + SimulatedLink.PORT, "min.insync.replicas=2",
@@ -196,8 +202,9 @@ final class FailoverBroker {
     private LogStore openLogs(HangingDisk volumes) {
         LogEnvironment owner = new LogEnvironment(volumes, clock, random, world.faults, OPEN_SEGMENTS);
         try {
-            LogStore store = LogStore.open(new LogStore.Setup(volumes, clock, random, world.faults, _ -> owner,
-                    _ -> LogConfig.DEFAULT, 1), directories, id, FailoverWorld.CLUSTER_ID);
+            LogStore store = LogStore
+                    .open(new LogStore.Setup(volumes, clock, random, world.faults, _ -> owner,
+                            _ -> LogConfig.DEFAULT, 1), directories, id, FailoverWorld.CLUSTER_ID);
             store.directories().forEach(each -> each.paceBy(volumes.volumeOf(each.path())));
             return store;
         } catch (LogDirectoryRefusedException e) {
@@ -231,12 +238,14 @@ final class FailoverBroker {
 
     HangingDisk.Volume volumeOf(TopicIdPartition partition) {
         return running.volumes
-                .volumeOf(Objects.requireNonNull(running.store.directoryOf(partition.topicPartition())).path());
+                .volumeOf(
+                        Objects.requireNonNull(running.store.directoryOf(partition.topicPartition())).path());
     }
 
     /** Reads this broker's log of a partition on its shard. */
     <T> T read(TopicIdPartition partition, Function<PartitionLog, T> reader) {
         return ((SimulatedShard) running.replicas.of(partition.topicPartition()).shard())
-                .call(() -> reader.apply(Objects.requireNonNull(running.store.log(partition.topicPartition()))));
+                .call(() -> reader
+                        .apply(Objects.requireNonNull(running.store.log(partition.topicPartition()))));
     }
 }

@@ -59,7 +59,8 @@ final class FailoverController {
         ControllerProcess() {
             Clock clock = world.scheduler.clock();
             Executor pool = process.pool(process + " pool", 1, 10, 1);
-            controller = new QuorumController(shard, clock, world.random.fork(process + " at " + world.nowMs()),
+            controller = new QuorumController(shard, clock,
+                    world.random.fork(process + " at " + world.nowMs()),
                     config, world.quorum.start(id, process, shard, this), world.faults,
                     new ClusterFormation(FailoverWorld.CLUSTER_ID,
                             new TreeMap<>(Map.of(KnownFeatures.METADATA_VERSION, 1)), List.of()),
@@ -76,13 +77,15 @@ final class FailoverController {
             Allowance allowance = new Allowance(clock, () -> 0);
             allowance.watchTimers(shard);
             BrokerLifecycle lifecycle = new BrokerLifecycle(shard, clock, config, controller,
-                    new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(), allowance,
+                    new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(),
+                    allowance,
                     () -> false, () -> 0);
             controller.addActivationListener(this);
             controller.addActivationListener(lifecycle);
             HelloHandler hellos = new HelloHandler(identity, List::of);
             new SimulatedCallPort(host(), shard,
-                    new ControllerCallServer(hello -> hellos.handle(hello, controller.committed(), whoIsActive()),
+                    new ControllerCallServer(
+                            hello -> hellos.handle(hello, controller.committed(), whoIsActive()),
                             new ForwardService(controller, ServedCommands.of(lifecycle)), pulls, lifecycle));
         }
 
@@ -167,6 +170,7 @@ final class FailoverController {
     /** Has the active controller write records. */
     void write(List<MetadataRecord> records) {
         running.shard.run(
-                () -> running.controller.submit((_, _) -> new ControllerResult<>(records, "written"), _ -> {}));
+                () -> running.controller.submit((_, _) -> new ControllerResult<>(records, "written"),
+                        _ -> {}));
     }
 }

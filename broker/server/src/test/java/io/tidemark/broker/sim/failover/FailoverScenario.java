@@ -30,7 +30,8 @@ public abstract class FailoverScenario implements LongConsumer {
     /** The most time for the messages and the commit of an election. */
     static final int ELECTION_MS = 25;
 
-    static final List<Kind> ALL_KINDS = List.of(Kind.ACKS_ZERO, Kind.ACKS_ONE, Kind.ACKS_ALL, Kind.IDEMPOTENT);
+    static final List<Kind> ALL_KINDS = List.of(Kind.ACKS_ZERO, Kind.ACKS_ONE, Kind.ACKS_ALL,
+            Kind.IDEMPOTENT);
 
     /** Consecutive seeds take turns with these writers; the expected times are the same for all. */
     static final List<List<Kind>> MIXES = List.of(ALL_KINDS, List.of(Kind.ACKS_ZERO), List.of(Kind.ACKS_ONE),
@@ -38,14 +39,15 @@ public abstract class FailoverScenario implements LongConsumer {
 
     @Override
     public final void accept(long seed) {
-        var _ = fingerprintOf(seed);
+        fingerprintOf(seed);
     }
 
     /** Runs and checks the scenario, and returns a hash of its history. */
     final long fingerprintOf(long seed) {
         FailoverWorld world = new FailoverWorld(seed, setup(seed));
         run(world, world.broker(FailoverWorld.FIRST_LEADER), seed);
-        world.requireStored(each -> each.acks() == ProduceRequest.ALL || (each.acks() == 1 && losesNothing()));
+        world.requireStored(
+                each -> each.acks() == ProduceRequest.ALL || (each.acks() == 1 && losesNothing()));
         return world.scheduler.fingerprint();
     }
 
@@ -90,7 +92,8 @@ public abstract class FailoverScenario implements LongConsumer {
         return () -> volumes.forEach(HangingDisk.Volume::resume);
     }
 
-    static void requireReplacedAfterSilence(FailoverWorld world, TopicIdPartition partition, long toleratedMs) {
+    static void requireReplacedAfterSilence(FailoverWorld world, TopicIdPartition partition,
+            long toleratedMs) {
         long silentSinceMs = world.broker(FailoverWorld.FIRST_LEADER).lastHeartbeatMs();
         assertThat(world.awaitSuccessor(partition) - silentSinceMs)
                 .as("ms from the last heartbeat to the next leader of %s", partition.topic())
@@ -232,7 +235,8 @@ public abstract class FailoverScenario implements LongConsumer {
             warmUp(world, leader, HEARTBEAT_MS);
             Runnable end = seed % 3 == 2 ? stall(leader) : silence(world, leader, seed % 3 == 1);
             world.runForMs(4_000 + world.random.nextInt(2_500));
-            assertThat(world.writers).allSatisfy(each -> assertThat(each.failures()).as("%s", each).isEmpty());
+            assertThat(world.writers)
+                    .allSatisfy(each -> assertThat(each.failures()).as("%s", each).isEmpty());
             end.run();
             requireNothingMoved(world);
         }
@@ -277,7 +281,8 @@ public abstract class FailoverScenario implements LongConsumer {
             world.runForMs(4_000 + world.random.nextInt(6_000));
             world.controllers.forEach(FailoverController::restart);
             requireNothingMoved(world);
-            assertThat(world.writers).allSatisfy(each -> assertThat(each.failures()).as("%s", each).isEmpty());
+            assertThat(world.writers)
+                    .allSatisfy(each -> assertThat(each.failures()).as("%s", each).isEmpty());
             assertThat(world.leaders.answeredBeforeCommit()).isPositive();
             assertThat(world.leaders.answeredAtCommit()).as("writes with acks=1 that have waited").isZero();
         }

@@ -61,10 +61,12 @@ final class FailoverWorld {
         quorum = new SimulatedQuorum(scheduler, network, random, QuorumFaults.NONE, VOTERS);
         leaders = new LeaderHistory(scheduler.clock());
         quorum.log().observe(leaders);
-        controllers = VOTERS.stream().map(id -> new FailoverController(this, id, setup.ofControllers())).toList();
+        controllers = VOTERS.stream().map(id -> new FailoverController(this, id, setup.ofControllers()))
+                .toList();
         brokers = Stream.of(1, 2, 3).map(id -> new FailoverBroker(this, id, setup)).toList();
         msUntil("all brokers serve", () -> brokers.stream()
-                .allMatch(each -> brokers.stream().allMatch(other -> each.running().images.isAlive(other.id))));
+                .allMatch(
+                        each -> brokers.stream().allMatch(other -> each.running().images.isAlive(other.id))));
         create(ORDERS, 1, 2, 3);
         create(CLICKS, 1, 3, 2);
         create(VISITS, 2, 3, 1);
@@ -142,7 +144,8 @@ final class FailoverWorld {
     /** Runs until all replicas are in sync. */
     void awaitRecovery() {
         msUntil("all replicas are in sync", () -> PARTITIONS.stream()
-                .allMatch(each -> leaders.of(each).hasLeader() && leaders.of(each).isr().size() == brokers.size()));
+                .allMatch(each -> leaders.of(each).hasLeader()
+                        && leaders.of(each).isr().size() == brokers.size()));
     }
 
     /** Lets the cluster recover, stops the writers, and requires that the selected ones have lost no record. */
@@ -153,8 +156,9 @@ final class FailoverWorld {
         runForMs(1_000);
         for (FailoverWriter writer : writers) {
             if (selected.test(writer))
-                writer.requireStoredIn(broker(leaders.of(writer.partition()).leader()).read(writer.partition(),
-                        log -> History.records(log, 0, log.highWatermark())));
+                writer.requireStoredIn(
+                        broker(leaders.of(writer.partition()).leader()).read(writer.partition(),
+                                log -> History.records(log, 0, log.highWatermark())));
         }
     }
 }

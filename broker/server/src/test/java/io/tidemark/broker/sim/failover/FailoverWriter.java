@@ -48,7 +48,8 @@ final class FailoverWriter {
     private static final int MAX_PAUSE_MS = 60;
     private static final int TIMEOUT_MS = 30_000;
     private static final int SHORT_TIMEOUT_MS = 400;
-    private static final Set<Errors> RETRIABLE = Set.of(Errors.NOT_LEADER_OR_FOLLOWER, Errors.REQUEST_TIMED_OUT,
+    private static final Set<Errors> RETRIABLE = Set.of(Errors.NOT_LEADER_OR_FOLLOWER,
+            Errors.REQUEST_TIMED_OUT,
             Errors.NOT_ENOUGH_REPLICAS, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
 
     private final class WriterLink implements ConnectionEvents {
@@ -85,7 +86,8 @@ final class FailoverWriter {
             else if (RETRIABLE.contains(error))
                 onClosed(error.name());
             else
-                throw new AssertionError("broker " + brokerId + " answers " + FailoverWriter.this + " with " + error);
+                throw new AssertionError(
+                        "broker " + brokerId + " answers " + FailoverWriter.this + " with " + error);
         }
 
         @Override

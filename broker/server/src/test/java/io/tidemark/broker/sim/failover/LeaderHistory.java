@@ -87,9 +87,10 @@ final class LeaderHistory implements CommittedLog.Observer {
         replacedMs.forEach((term, atMs) -> {
             if (term.topicId.equals(id.topicId()) && term.leader == brokerId
                     && term.leaderEpoch >= epoch && clock.monotonicMs() - atMs > toleratedMs)
-                throw new AssertionError("broker %d acknowledges offset %d of %s by itself, %d ms after it was replaced"
-                        .formatted(brokerId, offset, id.topic(),
-                                clock.monotonicMs() - atMs));
+                throw new AssertionError(
+                        "broker %d acknowledges offset %d of %s by itself, %d ms after it was replaced"
+                                .formatted(brokerId, offset, id.topic(),
+                                        clock.monotonicMs() - atMs));
         });
     }
 

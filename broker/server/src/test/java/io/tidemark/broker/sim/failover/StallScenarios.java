@@ -16,7 +16,8 @@ public final class StallScenarios {
      * A stall counts from the first write, and is tolerated for the session less half a heartbeat. The other brokers need up
      * to two heartbeats to learn of it and one probe to show that they work. A stuck shard is noticed later than a queue.
      */
-    private static void requireReplacedAfterStall(FailoverWorld world, TopicIdPartition partition, long sinceMs,
+    private static void requireReplacedAfterStall(FailoverWorld world, TopicIdPartition partition,
+            long sinceMs,
             long delayMs, boolean isQueued) {
         assertThat(world.awaitSuccessor(partition) - sinceMs - delayMs)
                 .as("ms from the stall to the next leader of %s, without its delay", partition.topic())

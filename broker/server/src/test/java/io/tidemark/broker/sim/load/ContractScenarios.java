@@ -140,14 +140,16 @@ public final class ContractScenarios {
         private static MetadataRecord toBroker1(SimulatedPartition partition, ClusterImage image) {
             PartitionImage was = partition.in(image);
             return Events.record().setPartitionChanged(PartitionChanged.newBuilder()
-                    .setTopicId(UuidValues.of(partition.id().topicId())).setPartition(partition.id().partition())
+                    .setTopicId(UuidValues.of(partition.id().topicId()))
+                    .setPartition(partition.id().partition())
                     .addAllReplicas(List.of(0, 1, 2)).addAllIsr(List.of(0, 1, 2)).setLeader(1)
-                    .setLeaderEpoch(was.leaderEpoch() + 1).setPartitionEpoch(was.partitionEpoch() + 1)).build();
+                    .setLeaderEpoch(was.leaderEpoch() + 1).setPartitionEpoch(was.partitionEpoch() + 1))
+                    .build();
         }
     }
 
     /** Topics without {@code min.acks}, whose writers the scenario starts itself. */
-    private abstract static class WithoutMinAcks extends OverloadScenario {
+    abstract static class WithoutMinAcks extends OverloadScenario {
         @Override
         String minAcks() {
             return "0";
@@ -173,7 +175,8 @@ public final class ContractScenarios {
 
         @Override
         OverloadSeed adapt(OverloadSeed any) {
-            return any.withOneLeader(3, new Links(MIB, any.links().nearMs(), any.links().farMs()), List.of(1), 0);
+            return any.withOneLeader(3, new Links(MIB, any.links().nearMs(), any.links().farMs()), List.of(1),
+                    0);
         }
 
         @Override
@@ -237,7 +240,8 @@ public final class ContractScenarios {
                 world.runFor(2 * LAG_MS);
             }
             flood.stop();
-            world.await("the backlog is copied", 2 * LAG_MS, () -> world.ledBy(0).getFirst().unreplicatedBytes() < 1_000);
+            world.await("the backlog is copied", 2 * LAG_MS,
+                    () -> world.ledBy(0).getFirst().unreplicatedBytes() < 1_000);
             world.runFor(2_000);
             requireNormal(world);
         }

@@ -74,7 +74,7 @@ final class LimitedBrokers implements Workload {
         };
         reserved.add(Objects.requireNonNull(paths.get(leader.broker().id)).frameMemory()
                 .reserve(leader.first(), leader.first(),
-                USER, FETCH_FRAME_BYTES, false, read));
+                        USER, FETCH_FRAME_BYTES, false, read));
         if (!reserved.getFirst().hasWaited())
             read.run();
     }

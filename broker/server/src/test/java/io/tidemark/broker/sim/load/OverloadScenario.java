@@ -70,7 +70,8 @@ public abstract class OverloadScenario implements LongConsumer {
 
     static void requireP99(PipeliningWriter writer, long limitMs) {
         if (writer.p99Ms() > limitMs)
-            throw new AssertionError("the p99 of " + writer + " is " + writer.p99Ms() + " ms, more than " + limitMs);
+            throw new AssertionError(
+                    "the p99 of " + writer + " is " + writer.p99Ms() + " ms, more than " + limitMs);
     }
 
     @Override

@@ -58,7 +58,8 @@ final class OverloadWorld {
         random = new SeededRandomness(seed.seed()).fork("writers");
         // Retention deletes only what followers have fetched.
         brokers = new LimitedBrokers(seed, scenario, this::readLogs);
-        cluster = new ClusterWorld(seed.cluster(scenario.ioDelayMs()), new SimulatedScheduler(seed.seed()), brokers, () -> {});
+        cluster = new ClusterWorld(seed.cluster(scenario.ioDelayMs()), new SimulatedScheduler(seed.seed()),
+                brokers, () -> {});
         cluster.network.reorderDatagrams(Integer.MAX_VALUE);
         cluster.brokers().forEach(this::start);
         await("all brokers take part", 5_000, cluster::allTakePart);
@@ -206,10 +207,13 @@ final class OverloadWorld {
         writers.forEach(PipeliningWriter::stop);
         await("all batches are stored and answered", CLIENT_TIMEOUT_MS,
                 () -> isIdle() && all.stream()
-                        .flatMap(StoredBatches::missing).allMatch(each -> scenario.mayLose(each.writer().load)));
-        await("all logs are equal, and all request memory is free", CLIENT_TIMEOUT_MS, () -> cluster.hasConverged() && brokers.usedBytes() == 0);
+                        .flatMap(StoredBatches::missing)
+                        .allMatch(each -> scenario.mayLose(each.writer().load)));
+        await("all logs are equal, and all request memory is free", CLIENT_TIMEOUT_MS,
+                () -> cluster.hasConverged() && brokers.usedBytes() == 0);
         all.forEach(StoredBatches::requireAcknowledgedAtTheirOffsets);
-        List<StoredBatches.Batch> duplicates = all.stream().flatMap(each -> each.duplicates().stream()).toList();
+        List<StoredBatches.Batch> duplicates = all.stream().flatMap(each -> each.duplicates().stream())
+                .toList();
         for (PipeliningWriter writer : writers) {
             long bytes = duplicates.stream().filter(each -> each.writer().equals(writer))
                     .mapToLong(StoredBatches.Batch::bytes).sum();
@@ -236,7 +240,8 @@ final class OverloadWorld {
 
     private void checkDirty(ClusterBroker broker) {
         ClusterBroker.Incarnation process = broker.incarnation();
-        long bytes = process == null || process.ratedDirectory == null ? 0 : process.ratedDirectory.dirtyBytes();
+        long bytes = process == null || process.ratedDirectory == null ? 0
+                : process.ratedDirectory.dirtyBytes();
         if (bytes > WriteLimits.MIN_DIRTY_BYTES + DIRTY_EXCESS_BYTES + all.size() * UNCOUNTED_BYTES_PER_LOG)
             throw new AssertionError("broker " + broker.id + " has " + bytes + " dirty bytes");
     }

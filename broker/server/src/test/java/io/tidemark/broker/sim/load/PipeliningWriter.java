@@ -112,7 +112,8 @@ final class PipeliningWriter implements WriterConnection.Writer {
             if (leader < 0)
                 return;
             WriterConnection connection = connections.computeIfAbsent(leader,
-                    _ -> new WriterConnection(shard, world.clientHost, world.broker(leader).host, number, this));
+                    _ -> new WriterConnection(shard, world.clientHost, world.broker(leader).host, number,
+                            this));
             if (!connection.isWritable())
                 return;
             Outgoing next = unsent.remove();
@@ -135,7 +136,8 @@ final class PipeliningWriter implements WriterConnection.Writer {
         SimpleRecord only = new SimpleRecord(world.scheduler.clock().wallMs() + load.timestampShiftMs(),
                 ByteBuffer.allocate(batch.bytes()).putInt(batch.number()).array());
         MemoryRecords records = load.isIdempotent()
-                ? MemoryRecords.withIdempotentRecords(Compression.NONE, number, (short) 0, outgoing.sequence, only)
+                ? MemoryRecords.withIdempotentRecords(Compression.NONE, number, (short) 0, outgoing.sequence,
+                        only)
                 : MemoryRecords.withRecords(Compression.NONE, only);
         return ProduceFrames.request(batch.target().partition.id(), records.buffer(), load.acks(),
                 load.timeoutMs());
@@ -213,7 +215,8 @@ final class PipeliningWriter implements WriterConnection.Writer {
     /** A batch that is still waiting counts too. */
     long p99Ms() {
         return latenciesMs.isEmpty() ? blockedMs()
-                : Math.max(blockedMs(), latenciesMs.stream().sorted().toList().get(latenciesMs.size() * 99 / 100));
+                : Math.max(blockedMs(),
+                        latenciesMs.stream().sorted().toList().get(latenciesMs.size() * 99 / 100));
     }
 
     @Override

@@ -18,7 +18,8 @@ public final class SlowDisks extends OverloadScenario {
     @Override
     OverloadSeed adapt(OverloadSeed any) {
         return new OverloadSeed(any.seed(), new Links(64L * MIB, 0, 2),
-                new OverloadSeed.Writers(0, any.writers().acks(), Math.min(any.writers().batchBytes(), 100_000), 0),
+                new OverloadSeed.Writers(0, any.writers().acks(),
+                        Math.min(any.writers().batchBytes(), 100_000), 0),
                 1 + Math.max(12, any.partitions()), 1, any.shards(), any.memoryBytes());
     }
 
@@ -66,7 +67,8 @@ public final class SlowDisks extends OverloadScenario {
     /** Each shard keeps its own account of a connection, so one that writes to all shards gets a part on each. */
     private static void requireEqualParts(long narrowBytes, long wideBytes, int shards) {
         if (wideBytes > 1.25 * shards * narrowBytes || narrowBytes > 1.25 * wideBytes)
-            throw new AssertionError("a connection has written " + narrowBytes + " bytes to one partition, and another "
-                    + wideBytes + " to many");
+            throw new AssertionError(
+                    "a connection has written " + narrowBytes + " bytes to one partition, and another "
+                            + wideBytes + " to many");
     }
 }

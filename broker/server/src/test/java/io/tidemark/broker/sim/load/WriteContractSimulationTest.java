@@ -31,7 +31,7 @@ class WriteContractSimulationTest {
         Seeds.forEach("overload", 2, 100, new ContractScenarios.OutrunFollowers()::accept);
     }
 
-        @Test
+    @Test
     void aPartitionThatAFollowersFetchPassedOverIsServedNext() {
         new ContractScenarios.OutrunFollowers().accept(9);
     }

@@ -46,9 +46,11 @@ public final class ClusterMutations {
                     "if (log.highWatermark() < log.logEndOffset()) return log.highWatermark();"
                             + "EpochEndOffset own = log.endOffsetForEpoch(leader.leaderEpoch());"),
             new Mutation("acks=all is answered at the leader's append", SeedRunner.class, 3,
-                    PARTITION + "LeaderAppends", "else if (produce.requiredOffset() <= local.log().highWatermark())",
- "else if (true)"),
-            new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class, 0, "io.tidemark.controller.decision.partition.IsrProposals",
+                    PARTITION + "LeaderAppends",
+                    "else if (produce.requiredOffset() <= local.log().highWatermark())",
+                    "else if (true)"),
+            new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class,
+                    0, "io.tidemark.controller.decision.partition.IsrProposals",
                     "return proposal.partitionEpoch() < was.partitionEpoch()", "return false"),
             new Mutation("a fenced leader goes on to serve writes", SeedRunner.class, 41,
                     PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",
@@ -117,17 +119,22 @@ public final class ClusterMutations {
                     "bulk.isConnected()", "false"));
 
     private static final List<Mutation> OF_WRITES = List.of(
-            new Mutation("a write waits at the gate beyond its timeout", ContractScenarios.BehindBacklog.class, 1,
+            new Mutation("a write waits at the gate beyond its timeout",
+                    ContractScenarios.BehindBacklog.class, 1,
                     FLOW + "WriteGate", "write.isAbandoned() || write.deadlineMs() <= shared.nowMs()",
                     "write.isAbandoned()"),
             new Mutation("min.acks has no effect", ContractScenarios.LeaderCrash.class, 0,
                     RECORDS + "ProduceApi", "append.requireAllAcks();", "append.acks();"),
-            new Mutation("a write with acks=1 waits for the window", ContractScenarios.OutrunFollowers.class, 0,
+            new Mutation("a write with acks=1 waits for the window", ContractScenarios.OutrunFollowers.class,
+                    0,
                     RECORDS + "ClientWrite", "return append.acks() == ProduceRequest.ALL;", "return true;"),
-            new Mutation("a backlog gives no credit to writes with acks=all", ContractScenarios.BehindBacklog.class,
+            new Mutation("a backlog gives no credit to writes with acks=all",
+                    ContractScenarios.BehindBacklog.class,
                     0, FLOW + "ReplicationWindow", "if (bytes > creditBytes)", "if (true)"),
-            new Mutation("a write joins a backlog that outlasts its timeout", ContractScenarios.BehindBacklog.class,
-                    1, FLOW + "ReplicationWindow", "return unreplicatedBytes <= bytesPerMs * (deadlineMs - nowMs);",
+            new Mutation("a write joins a backlog that outlasts its timeout",
+                    ContractScenarios.BehindBacklog.class,
+                    1, FLOW + "ReplicationWindow",
+                    "return unreplicatedBytes <= bytesPerMs * (deadlineMs - nowMs);",
                     "return true;"),
             new Mutation("a write joins a backlog because of one large fetch",
                     ContractScenarios.OutrunFollowers.class, 1, FLOW + "ReplicationWindow",
@@ -136,20 +143,26 @@ public final class ClusterMutations {
                     FLOW + "SharedWindow", "if (lentBytes < leastBytes)", "if (true)"),
             new Mutation("the shared window lends nothing", OverloadScenario.Saturation.class, 1,
                     FLOW + "ReplicationWindow", "return unreplicatedBytes < MAX_BYTES &&", "return false &&"),
-            new Mutation("a connection has any number of bytes in doubt", ContractScenarios.LeaderCrash.class, 1,
-                    "io.tidemark.broker.net.BytesInDoubt", "return unansweredBytes > 0 &&", "return false &&"),
+            new Mutation("a connection has any number of bytes in doubt", ContractScenarios.LeaderCrash.class,
+                    1,
+                    "io.tidemark.broker.net.BytesInDoubt", "return unansweredBytes > 0 &&",
+                    "return false &&"),
             new Mutation("a replaced leader does not ask its successor about writes in doubt",
                     ContractScenarios.Handover.class, 3, RECORDS + "InDoubtWrites",
                     "if (writes.size() < MAX_WRITES", "if (false"),
-            new Mutation("a write does not wait for the log of a new topic", ContractScenarios.NewTopic.class, 0,
+            new Mutation("a write does not wait for the log of a new topic", ContractScenarios.NewTopic.class,
+                    0,
                     "io.tidemark.broker.replica.LogWaiters", "if (!isExpected.test(partition))", "if (true)"),
-            new Mutation("writers do not take turns at a slow disk", SlowDisks.class, 0, REPLICA + "DiskTurns",
+            new Mutation("writers do not take turns at a slow disk", SlowDisks.class, 0,
+                    REPLICA + "DiskTurns",
                     "return owedBytes <= BURST_BYTES ?", "return true ?"),
             new Mutation("each partition has its own turn at a slow disk", SlowDisks.class, 0,
                     REPLICA + "LocalReplica",
-                    Map.of("delayMs(writes(), writer)", "delayMs(writes(), id)", "charge(writes(), writer, bytes)",
+                    Map.of("delayMs(writes(), writer)", "delayMs(writes(), id)",
+                            "charge(writes(), writer, bytes)",
                             "charge(writes(), id, bytes)")),
-            new Mutation("dirty bytes have no limit", SlowDisks.class, 0, "io.tidemark.common.port.write.WriteBack",
+            new Mutation("dirty bytes have no limit", SlowDisks.class, 0,
+                    "io.tidemark.common.port.write.WriteBack",
                     "if (roomBytes >= shareBytes / 2)", "if (true)"));
 
     private static final List<Mutation> OF_TRANSACTIONS = List.of(
@@ -220,7 +233,8 @@ public final class ClusterMutations {
                     "found.commonWith(epochs, epochStartOffset, endOffset)", "RemoteLog.EMPTY"));
 
     static final List<Mutation> ALL = Stream
-            .of(OF_REPLICATION, OF_OVERLOAD, OF_WRITES, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE,
+            .of(OF_REPLICATION, OF_OVERLOAD, OF_WRITES, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES,
+                    OF_REMOTE_STORAGE,
                     MirrorMutations.ALL)
             .flatMap(List::stream).toList();
 

@@ -38,9 +38,11 @@ public final class UnlistedTopicConfigs {
     }
 
     private static DescribeConfigsRequest request(String topic) {
-        return new DescribeConfigsRequest.Builder(new DescribeConfigsRequestData().setIncludeDocumentation(true)
-                .setResources(List.of(new DescribeConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id())
-                        .setResourceName(topic).setConfigurationKeys(KEYS))))
+        return new DescribeConfigsRequest.Builder(
+                new DescribeConfigsRequestData().setIncludeDocumentation(true)
+                        .setResources(List.of(
+                                new DescribeConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id())
+                                        .setResourceName(topic).setConfigurationKeys(KEYS))))
                 .build(VERSION);
     }
 
@@ -50,7 +52,8 @@ public final class UnlistedTopicConfigs {
                 .map(each -> new ConfigEntry(each.name(), each.value(),
                         DescribeConfigsResponse.ConfigSource.forId(each.configSource()).source(),
                         each.isSensitive(), each.readOnly(), List.of(),
-                        DescribeConfigsResponse.ConfigType.forId(each.configType()).type(), each.documentation()))
+                        DescribeConfigsResponse.ConfigType.forId(each.configType()).type(),
+                        each.documentation()))
                 .toList();
     }
 }

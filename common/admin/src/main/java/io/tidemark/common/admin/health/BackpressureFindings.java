@@ -1,15 +1,15 @@
 package io.tidemark.common.admin.health;
 
-import io.tidemark.common.status.HeldBackPartition.Cause;
-import java.util.stream.Collectors;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.HeldBackPartition;
+import io.tidemark.common.status.HeldBackPartition.Cause;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**

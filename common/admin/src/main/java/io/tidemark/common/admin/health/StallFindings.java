@@ -26,8 +26,10 @@ final class StallFindings {
         Map<StallOutcome, List<ObservedPartition>> partitions = new LinkedHashMap<>();
         Map<StallOutcome, Long> stalledMs = new HashMap<>();
         for (ObservedPartition each : cluster.partitions()) {
-            Map<Integer, StallVerdict> verdicts = newest.get(new TopicPartition(each.topic(), each.partition()));
-            for (StallVerdict verdict : verdicts == null ? ofLoneLeader(each, diagnosis) : verdicts.values()) {
+            Map<Integer, StallVerdict> verdicts = newest
+                    .get(new TopicPartition(each.topic(), each.partition()));
+            for (StallVerdict verdict : verdicts == null ? ofLoneLeader(each, diagnosis)
+                    : verdicts.values()) {
                 StallOutcome outcome = new StallOutcome(verdict.getBrokerId(), verdict.getReason(),
                         verdict.getStuckShard(), verdict.getUntilMs());
                 partitions.computeIfAbsent(outcome, _ -> new ArrayList<>()).add(each);
@@ -39,8 +41,10 @@ final class StallFindings {
     }
 
     /** A broker does not report to the controller a partition on a stalled disk that has no possible successor. */
-    private static List<StallVerdict> ofLoneLeader(ObservedPartition partition, PartitionDiagnosis diagnosis) {
-        SlowDisk disk = partition.isr().size() == 1 ? diagnosis.stalledDisk(partition, partition.leader()) : null;
+    private static List<StallVerdict> ofLoneLeader(ObservedPartition partition,
+            PartitionDiagnosis diagnosis) {
+        SlowDisk disk = partition.isr().size() == 1 ? diagnosis.stalledDisk(partition, partition.leader())
+                : null;
         return disk == null ? List.of()
                 : List.of(StallVerdict.newBuilder().setBrokerId(partition.leader())
                         .setReason(Reason.ONLY_IN_SYNC_REPLICA).setStalledMs(disk.getDurationMs()).build());
@@ -66,9 +70,11 @@ final class StallFindings {
 
     private static HealthFinding describe(StallOutcome outcome, long stalledMs, PartitionNames names) {
         Reason reason = outcome.reason();
-        String stall = outcome.isShardStuck() ? "one of its shards %s been stuck" : "its disk %s been stalled";
+        String stall = outcome.isShardStuck() ? "one of its shards %s been stuck"
+                : "its disk %s been stalled";
         boolean moves = reason == Reason.MOVED || reason == Reason.MOVING;
-        String problem = (reason == Reason.MOVED ? "The leadership of %s was moved from broker %d when %s for %s."
+        String problem = (reason == Reason.MOVED
+                ? "The leadership of %s was moved from broker %d when %s for %s."
                 : moves ? "The leadership of %s is being moved from broker %d, since %s for %s."
                         : "The leadership of %s stays on broker %d, although %s for %s.")
                 .formatted(names.counted("partition"), outcome.broker(),
@@ -82,15 +88,19 @@ final class StallFindings {
     private static String cause(StallOutcome outcome) {
         String until = seconds(outcome.untilMs());
         return switch (outcome.reason()) {
-            case TOLERATED -> "The stall is not yet longer than the session and the allowance, which is " + until
-                    + " now.";
-            case DELAYED -> "The topic's leader.failover.delay.ms is not over until the stall has lasted " + until
-                    + ".";
+            case TOLERATED ->
+                "The stall is not yet longer than the session and the allowance, which is " + until
+                        + " now.";
+            case DELAYED ->
+                "The topic's leader.failover.delay.ms is not over until the stall has lasted " + until
+                        + ".";
             case ONLY_IN_SYNC_REPLICA -> "No other replica is in sync.";
-            case NO_WORKING_REPLICA -> "No other in-sync replica has passed a probe of its disks during the stall.";
+            case NO_WORKING_REPLICA ->
+                "No other in-sync replica has passed a probe of its disks during the stall.";
             case OTHERS_SLOW -> "The other in-sync replicas have been slow too, so a move would not help.";
-            case TOO_FEW_REPLICAS -> "Too few replicas work for min.insync.replicas. Once the stall has lasted "
-                    + until + " it moves anyway, so that consumers can read.";
+            case TOO_FEW_REPLICAS ->
+                "Too few replicas work for min.insync.replicas. Once the stall has lasted "
+                        + until + " it moves anyway, so that consumers can read.";
             case MOVING, MOVED -> "Another in-sync replica has passed a probe and is doing better.";
             case REASON_UNSPECIFIED, UNRECOGNIZED -> "";
         };
@@ -98,11 +108,13 @@ final class StallFindings {
 
     private static String remedy(StallOutcome outcome) {
         return switch (outcome.reason()) {
-            case DELAYED -> "To move it sooner, lower that setting. A move loses what was written with acks 0 or 1 "
-                    + "and is not yet replicated.";
+            case DELAYED ->
+                "To move it sooner, lower that setting. A move loses what was written with acks 0 or 1 "
+                        + "and is not yet replicated.";
             case NO_WORKING_REPLICA, OTHERS_SLOW, TOO_FEW_REPLICAS ->
                 "Check the disks and the load of the other replicas' brokers too.";
-            case ONLY_IN_SYNC_REPLICA -> "Clients have to wait until broker " + outcome.broker() + " recovers.";
+            case ONLY_IN_SYNC_REPLICA ->
+                "Clients have to wait until broker " + outcome.broker() + " recovers.";
             case TOLERATED, MOVING, MOVED, REASON_UNSPECIFIED, UNRECOGNIZED -> "";
         };
     }

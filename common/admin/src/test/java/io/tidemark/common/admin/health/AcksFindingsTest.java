@@ -2,7 +2,6 @@ package io.tidemark.common.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +40,9 @@ class AcksFindingsTest {
         report("logs", 1);
         report("orders");
         ObservedCluster all = cluster.build();
-        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(0, 1))).partitionFindings()).hasSize(1);
-        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(2, 4))).partitionFindings()).isEmpty();
+        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(0, 1))).partitionFindings())
+                .hasSize(1);
+        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(2, 4))).partitionFindings())
+                .isEmpty();
     }
 }

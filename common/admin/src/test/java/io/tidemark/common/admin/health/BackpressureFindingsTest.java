@@ -40,7 +40,8 @@ class BackpressureFindingsTest {
         assertThat(HealthFinding.isWell(cluster.findings())).isFalse();
         assertThat(cluster.findings()).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("followersOutrun");
-            assertThat(finding.text()).contains("orders-1", "before you restart broker 1", "orders min.acks=all")
+            assertThat(finding.text())
+                    .contains("orders-1", "before you restart broker 1", "orders min.acks=all")
                     .doesNotContain("orders-0");
         });
     }

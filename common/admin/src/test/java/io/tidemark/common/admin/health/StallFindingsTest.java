@@ -2,7 +2,6 @@ package io.tidemark.common.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-
 import io.tidemark.common.status.StallVerdict;
 import io.tidemark.common.status.StallVerdict.Reason;
 import java.util.List;
@@ -20,13 +19,13 @@ class StallFindingsTest {
 
     @ParameterizedTest
     @CsvSource({"TOLERATED, NOTICE, stays on broker 1, the session and the allowance",
-            "DELAYED, DEGRADED, stays on broker 1, leader.failover.delay.ms is not over until the stall has lasted 8.3 s",
-            "ONLY_IN_SYNC_REPLICA, DEGRADED, stays on broker 1, No other replica is in sync",
-            "NO_WORKING_REPLICA, DEGRADED, stays on broker 1, has passed a probe",
-            "OTHERS_SLOW, DEGRADED, stays on broker 1, slow too",
-            "TOO_FEW_REPLICAS, DEGRADED, stays on broker 1, min.insync.replicas",
-            "MOVING, NOTICE, is being moved from broker 1, doing better",
-            "MOVED, NOTICE, was moved from broker 1, doing better"})
+        "DELAYED, DEGRADED, stays on broker 1, leader.failover.delay.ms is not over until the stall has lasted 8.3 s",
+        "ONLY_IN_SYNC_REPLICA, DEGRADED, stays on broker 1, No other replica is in sync",
+        "NO_WORKING_REPLICA, DEGRADED, stays on broker 1, has passed a probe",
+        "OTHERS_SLOW, DEGRADED, stays on broker 1, slow too",
+        "TOO_FEW_REPLICAS, DEGRADED, stays on broker 1, min.insync.replicas",
+        "MOVING, NOTICE, is being moved from broker 1, doing better",
+        "MOVED, NOTICE, was moved from broker 1, doing better"})
     void eachVerdictIsPutIntoWords(Reason reason, Severity severity, String problem, String cause) {
         relay(2, reason, 4_200);
         assertThat(cluster.findings()).singleElement().satisfies(finding -> {
@@ -52,7 +51,8 @@ class StallFindingsTest {
         ObservedCluster all = cluster.build();
         assertThat(ClusterDiagnosis.of(all).partitionFindings()).extracting(each -> each.partitions().count())
                 .containsExactly(2);
-        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(2, 3))).partitionFindings()).isEmpty();
+        assertThat(ClusterDiagnosis.of(all.with(all.partitions().subList(2, 3))).partitionFindings())
+                .isEmpty();
     }
 
     @Test

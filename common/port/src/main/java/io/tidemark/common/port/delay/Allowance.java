@@ -50,6 +50,7 @@ public final class Allowance {
     }
 
     public int ms() {
-        return Math.max(congestionMs.getAsInt(), Math.max(starvation.allowanceMs(), heartbeats.allowanceMs()));
+        return Math.max(congestionMs.getAsInt(),
+                Math.max(starvation.allowanceMs(), heartbeats.allowanceMs()));
     }
 }

@@ -42,7 +42,7 @@ final class PacedDirectory implements DirectoryWrites {
         queues = shards.stream().filter(_ -> limits.isQueued())
                 .map(shard -> new WriteQueue(shard, clock,
                         threads.pool(name + "-write-" + shard, 1, WriteQueue.MAX_WRITES), limits,
-                         this::failed))
+                        this::failed))
                 .toList();
         ownFlushThreads = hasSiblings
                 ? threads.pool(name + "-flush", limits.flushThreads(), MAX_WAITING_FLUSHES) : null;

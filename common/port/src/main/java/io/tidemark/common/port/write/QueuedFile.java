@@ -104,7 +104,7 @@ final class QueuedFile implements DiskFile {
 
     /** Other threads than the shard, such as the one that closes the logs, may block and write for themselves. */
     private boolean isWrittenDirectly() {
-        return !queue.isOnShard() ;
+        return !queue.isOnShard();
     }
 
     private void enqueue(ByteBuf copy, WriteQueue.FileWrite write) throws IOException {

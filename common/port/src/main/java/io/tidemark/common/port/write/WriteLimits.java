@@ -31,7 +31,7 @@ public record WriteLimits(long maxDirtyBytes, boolean mayBorrow, long maxWaitMs,
      * @param maxDirtyBytes negative to derive it from the memory, and to allow borrowing
      */
     public static WriteLimits of(long maxDirtyBytes, int directories, int shards, int flushThreads,
- boolean isQueued) {
+            boolean isQueued) {
         long heapBytes = Runtime.getRuntime().maxMemory();
         long dirtyBytes = maxDirtyBytes >= 0 ? maxDirtyBytes
                 : (ProcessFiles.memoryBytes() - heapBytes) / DIRTY_ONE_IN / directories;

@@ -55,7 +55,7 @@ final class WriteQueue {
      * @param thread a single one, which accepts {@link #MAX_WRITES} tasks
      */
     WriteQueue(Shard shard, Clock clock, Executor thread, WriteLimits limits,
-             Consumer<IOException> onFailure) {
+            Consumer<IOException> onFailure) {
         this.shard = shard;
         this.thread = thread;
         this.limits = limits;

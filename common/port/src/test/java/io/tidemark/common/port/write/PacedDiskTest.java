@@ -169,7 +169,7 @@ class PacedDiskTest {
     @Test
     void shardBlocksUnlessWritesAreQueued() throws Exception {
         disk = new PacedDisk(new FreezingDisk(), List.of(frozen), shards.all(),
- new WriteLimits(16 * MIB, false, 20, 2 * MIB, 1, false), SystemClock.INSTANCE,
+                new WriteLimits(16 * MIB, false, 20, 2 * MIB, 1, false), SystemClock.INSTANCE,
                 FAULTS);
         DirectoryWrites only = disk.writesTo(frozen);
         assertThat(onShard(only::isQueued).get()).isFalse();

@@ -103,7 +103,8 @@ final class ConfigAlteration {
         }
         return refuseTogether(target, result, event)
                 .or(() -> WriteSettings.refuse(image,
-                        event.getEntriesList().stream().filter(ConfigEntry::hasValue).map(ConfigEntry::getKey)))
+                        event.getEntriesList().stream().filter(ConfigEntry::hasValue)
+                                .map(ConfigEntry::getKey)))
                 .or(() -> context.policies().refuse(() -> question(request, operations, now, result)))
                 .or(() -> commit(resource, event));
     }

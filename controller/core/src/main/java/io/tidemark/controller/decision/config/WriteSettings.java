@@ -20,7 +20,8 @@ final class WriteSettings {
     static Optional<Refusal> refuse(ClusterImage image, Stream<String> keys) {
         return keys.filter(KEYS::contains).findFirst()
                 .filter(_ -> !KnownFeatures.isSupportedByNodes(image, KnownFeatures.WRITE_SETTINGS, 1))
-                .map(key -> new Refusal(Errors.INVALID_CONFIG, key + " cannot be set while nodes of release 1.1.0"
+                .map(key -> new Refusal(Errors.INVALID_CONFIG, key
+                        + " cannot be set while nodes of release 1.1.0"
                         + " or earlier would ignore it: upgrade all nodes, and unregister those that are gone."));
     }
 }

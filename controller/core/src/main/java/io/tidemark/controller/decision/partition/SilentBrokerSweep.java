@@ -24,7 +24,7 @@ public final class SilentBrokerSweep extends BrokerSweep {
      * @param isDelayed whether the broker keeps a topic
      */
     public SilentBrokerSweep(int brokerId, long brokerEpoch, Set<Integer> responsive,
- Predicate<String> isDelayed) {
+            Predicate<String> isDelayed) {
         super(brokerId, brokerEpoch);
         this.responsive = responsive;
         this.isDelayed = isDelayed;

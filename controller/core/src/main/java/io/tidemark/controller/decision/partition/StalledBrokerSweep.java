@@ -1,8 +1,5 @@
 package io.tidemark.controller.decision.partition;
 
-import io.tidemark.common.status.StallVerdict.Reason;
-import java.util.ArrayList;
-import java.util.Collections;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -10,8 +7,11 @@ import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.status.StallVerdict.Reason;
 import io.tidemark.controller.call.FailoverDelays;
 import io.tidemark.controller.decision.DecisionContext;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -32,7 +32,8 @@ public final class StalledBrokerSweep extends BrokerSweep {
      * @param isLasting whether the stall has lasted so long that readers get a leader even if writers then lack replicas
      * @param expiredDelayMs the longest {@code leader.failover.delay.ms} that is over
      */
-    public record Successors(Set<Integer> working, Set<Integer> better, boolean isLasting, int expiredDelayMs) {}
+    public record Successors(Set<Integer> working, Set<Integer> better, boolean isLasting,
+            int expiredDelayMs) {}
 
     private final Function<TopicPartition, @Nullable Successors> successorsOf;
     private final FailoverDelays delays;

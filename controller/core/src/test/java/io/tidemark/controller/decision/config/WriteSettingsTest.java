@@ -26,7 +26,7 @@ class WriteSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"TOPIC, orders, min.acks, all", "TOPIC, orders, leader.failover.delay.ms, 7000",
-            "BROKER, '', min.acks, all", "BROKER, '', leader.failover.delay.ms, 7000"})
+        "BROKER, '', min.acks, all", "BROKER, '', leader.failover.delay.ms, 7000"})
     void settingIsRefusedUntilAllNodesAreUpgraded(ConfigResource.Type type, String name, String key,
             String value) {
         assertThat(alter(type, name, ConfigOperation.set(key, value))).hasValueSatisfying(refusal -> {
@@ -47,28 +47,33 @@ class WriteSettingsTest {
     @Test
     void otherKeysOfATopicWithSuchASettingCanBeChangedAfterADowngrade() {
         image = image.replay(Events.config(ConfigResourceType.TOPIC, "orders", Map.of("min.acks", "all")));
-        assertThat(alter(ConfigResource.Type.TOPIC, "orders", ConfigOperation.set("retention.ms", "5"))).isEmpty();
+        assertThat(alter(ConfigResource.Type.TOPIC, "orders", ConfigOperation.set("retention.ms", "5")))
+                .isEmpty();
     }
 
     private void upgrade() {
         image = image.replay(Events.fenced(0, image.brokers().lastEpoch()));
         long epoch = image.brokers().lastEpoch() + 1;
         image = image.replay(Events.record().setBrokerRegistered(Events.registration(0, epoch).addFeatures(
-                SupportedFeature.newBuilder().setName(KnownFeatures.WRITE_SETTINGS).setMinLevel(1).setMaxLevel(1)))
+                SupportedFeature.newBuilder().setName(KnownFeatures.WRITE_SETTINGS).setMinLevel(1)
+                        .setMaxLevel(1)))
                 .build()).replay(Events.unfenced(0, epoch));
     }
 
     private CreateTopicsResponseData.CreatableTopicResult create() {
         CreateTopicsRequestData.CreatableTopic topic = new CreateTopicsRequestData.CreatableTopic()
                 .setName("clicks").setNumPartitions(1).setReplicationFactor((short) 1);
-        topic.configs().add(new CreateTopicsRequestData.CreatableTopicConfig().setName("min.acks").setValue("all"));
+        topic.configs()
+                .add(new CreateTopicsRequestData.CreatableTopicConfig().setName("min.acks").setValue("all"));
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(topic);
-        return new CreateTopics().decide(image, request, ClusterImages.context()).response().topics().find("clicks");
+        return new CreateTopics().decide(image, request, ClusterImages.context()).response().topics()
+                .find("clicks");
     }
 
     private Optional<Refusal> alter(ConfigResource.Type type, String name, ConfigOperation operation) {
         return new ConfigAlteration(image, ClusterImages.context())
-                .alter(List.of(new ConfigAlteration.Wanted(type.id(), name, _ -> List.of(operation)))).getFirst();
+                .alter(List.of(new ConfigAlteration.Wanted(type.id(), name, _ -> List.of(operation))))
+                .getFirst();
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.QuorumKeys;
-import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.call.FailoverDelays;
@@ -24,7 +23,7 @@ final class SessionTimes {
             IntSupplier doubtMs) {
         sessionMs = config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS);
         intervalMs = config.get(QuorumKeys.BROKER_HEARTBEAT_INTERVAL_MS);
-        fileDelayMs = config.get(ReplicationKeys.LEADER_FAILOVER_DELAY_MS);
+        fileDelayMs = FailoverDelays.inFile(config);
         this.allowance = allowance;
         this.hasLostMajority = hasLostMajority;
         this.doubtMs = doubtMs;

@@ -1,8 +1,10 @@
 package io.tidemark.controller.call;
 
+import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigImage;
 import io.tidemark.common.metadata.image.ConfigResource;
@@ -17,10 +19,15 @@ import java.util.TreeSet;
  * the active controller's file. Controllers and leaders both use this class, so that they agree. Immutable.
  */
 public record FailoverDelays(ClusterImage image, int fileDelayMs) {
-    private static final ConfigKey<Integer> KEY = ReplicationKeys.LEADER_FAILOVER_DELAY_MS;
+    private static final ConfigKey<Integer> OF_TOPIC = TopicKeys.LEADER_FAILOVER_DELAY_MS;
+    private static final ConfigKey<Integer> OF_BROKERS = ReplicationKeys.LEADER_FAILOVER_DELAY_MS;
+
+    public static int inFile(NodeConfig config) {
+        return config.get(OF_BROKERS);
+    }
 
     public int ofTopic(String topic) {
-        return valueIn(image.configs().of(ConfigResource.topic(topic))).orElseGet(this::ofCluster);
+        return valueIn(image.configs().of(ConfigResource.topic(topic)), OF_TOPIC).orElseGet(this::ofCluster);
     }
 
     /** Returns every delay that a topic may have, and 0. It reads the configs of all topics. */
@@ -28,18 +35,18 @@ public record FailoverDelays(ClusterImage image, int fileDelayMs) {
         NavigableSet<Integer> delays = new TreeSet<>(List.of(0, ofCluster()));
         image.configs().byResource().forEach((resource, config) -> {
             if (resource.type() == ConfigResourceType.TOPIC)
-                valueIn(config).ifPresent(delays::add);
+                valueIn(config, OF_TOPIC).ifPresent(delays::add);
         });
         return delays;
     }
 
     private int ofCluster() {
-        return valueIn(image.configs().of(ConfigResource.CLUSTER_DEFAULT)).orElse(fileDelayMs);
+        return valueIn(image.configs().of(ConfigResource.CLUSTER_DEFAULT), OF_BROKERS).orElse(fileDelayMs);
     }
 
-    private static Optional<Integer> valueIn(ConfigImage config) {
-        String text = config.value(KEY.name());
-        return text != null && KEY.parse(text) instanceof Parsed.Good<Integer>(Integer ms) ? Optional.of(ms)
+    private static Optional<Integer> valueIn(ConfigImage config, ConfigKey<Integer> key) {
+        String text = config.value(key.name());
+        return text != null && key.parse(text) instanceof Parsed.Good<Integer>(Integer ms) ? Optional.of(ms)
                 : Optional.empty();
     }
 }

@@ -185,18 +185,15 @@ public final class ReplicationKeys {
         return key.name().equals(MIN_INSYNC_REPLICAS.name());
     }
 
-    /**
-     * Whether the controllers use a broker's key: when they elect leaders, or to balance the cluster. It must be the same
-     * for all brokers then, so it cannot be set for a single one.
-     */
+    /** Whether a broker's key cannot be set for a single one, since all leaders or the controllers must agree on it. */
     public static boolean isClusterWide(String name) {
-        return isForElections(name) || BalanceKeys.has(name) || name.equals(DELETED_TOPIC_RETENTION_MS.name())
+        return bindsAllLeaders(name) || BalanceKeys.has(name) || name.equals(DELETED_TOPIC_RETENTION_MS.name())
                 || name.equals(DELETED_TOPIC_MAX_COUNT.name());
     }
 
-    /** Whether the controllers use a broker's key when they elect leaders. */
-    public static boolean isForElections(String name) {
+    /** Whether a broker's key decides what a change of leader may lose. */
+    public static boolean bindsAllLeaders(String name) {
         return name.equals(MIN_INSYNC_REPLICAS.name()) || name.equals(UNCLEAN_LEADER_ELECTION_ENABLE.name())
-                || name.equals(LEADER_FAILOVER_DELAY_MS.name());
+                || name.equals(LEADER_FAILOVER_DELAY_MS.name()) || name.equals(MIN_ACKS.name());
     }
 }

@@ -161,7 +161,7 @@ final class ConfigAlteration {
                 .filter(entry -> entry.hasValue() && ReplicationKeys.isClusterWide(entry.getKey()))
                 .findFirst()
                 .flatMap(entry -> refused(Errors.INVALID_CONFIG, entry.getKey()
-                        + (ReplicationKeys.isForElections(entry.getKey())
+                        + (ReplicationKeys.bindsAllLeaders(entry.getKey())
                                 ? " cannot be set for one broker, since all possible leaders of a partition must agree on"
                                         + " it: set it for all brokers, or for a topic."
                                 : " cannot be set for one broker, since the controllers use it: set it for all"

@@ -37,6 +37,14 @@ class WriteSettingsTest {
         assertThat(alter(type, name, ConfigOperation.set(key, value))).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"min.acks, all", "leader.failover.delay.ms, 7000"})
+    void settingThatTheNextLeaderWouldLackIsRefused(String key, String value) {
+        upgrade();
+        assertThat(alter(ConfigResource.Type.BROKER, "0", ConfigOperation.set(key, value)))
+                .hasValueSatisfying(refusal -> assertThat(refusal.toString()).contains(key, "for all brokers"));
+    }
+
     @Test
     void newTopicCannotHaveASettingUntilThenEither() {
         assertThat(create().errorCode()).isEqualTo(Errors.INVALID_CONFIG.code());

@@ -434,9 +434,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.
         advanceHighWatermark();
         checkSilentFollowers();
-        // This replica may remain the leader after all, so a batch that is not safe to retry keeps waiting.
         if ((!produces.isEmpty() || gate.isHolding()) && isr.checkStale())
-            produces.failIf(PendingProduce::isSafeToRetry, Errors.NOT_LEADER_OR_FOLLOWER);
+            produces.failAll(ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER));
         gate.recheck();
         setTimer();
     }

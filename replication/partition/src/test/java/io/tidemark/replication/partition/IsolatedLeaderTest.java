@@ -82,29 +82,16 @@ class IsolatedLeaderTest {
     }
 
     @Test
-    void batchWithoutIdempotenceOutlastsAFailureOfTheNetwork() {
-        ProduceResults results = isolateWithoutIdempotence();
-        it.followerFetches(2, 1, 1);
-        it.followerFetches(3, 1, 1);
-        assertThat(results.error()).isEqualTo(Errors.NONE);
-    }
-
-    @Test
-    void batchWithoutIdempotenceFailsOnlyAtItsTimeout() {
-        ProduceResults results = isolateWithoutIdempotence();
-        it.passMs(300);
-        assertThat(results.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
-    }
-
-    private ProduceResults isolateWithoutIdempotence() {
+    void batchWithoutIdempotenceFailsAsSoonAsTheLeaderIsStale() {
         it.lead(1, 1, 2, 3);
         it.loseControllers();
         ProduceResults results = produce();
         results.isDuplicatedByRetry = true;
-        it.passMs(29_900);
-        assertThat(it.isLeaderStale).isTrue();
+        it.passMs(400);
         assertThat(results.isWaiting()).isTrue();
-        return results;
+        it.passMs(300);
+        assertThat(it.isLeaderStale).isTrue();
+        assertThat(results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     @ParameterizedTest

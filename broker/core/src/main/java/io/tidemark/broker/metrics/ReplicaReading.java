@@ -23,7 +23,7 @@ public record ReplicaReading(TopicIdPartition id, boolean isLeader, boolean isOf
      *
      * @param topics the newest metadata: a leader that ends a reassignment knows the new replicas only by the next change
      */
-    static ReplicaReading of(Partition partition, TopicsImage topics) {
+    public static ReplicaReading of(Partition partition, TopicsImage topics) {
         TopicIdPartition id = partition.id();
         PartitionImage assigned = topics.partition(id.topicId(), id.partition());
         PartitionLog log = partition.log();

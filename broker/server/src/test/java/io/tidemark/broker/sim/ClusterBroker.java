@@ -334,7 +334,7 @@ public final class ClusterBroker {
 
         // ---- shutdown
 
-        void beginShutdown() {
+        public void beginShutdown() {
             wantsToStop = true;
         }
 

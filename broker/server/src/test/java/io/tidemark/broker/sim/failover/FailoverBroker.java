@@ -78,7 +78,7 @@ final class FailoverBroker {
 
         BrokerProcess() {
             Executor io = process.pool(process + " io", 2, 1_000, 2);
-            Allowance allowance = new Allowance(clock, () -> 0);
+            Allowance allowance = new Allowance(clock, world.links::allowanceMs);
             allowance.watchTimers(metadataShard);
             ControllerContact contact = new ControllerContact(clock,
                     config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS), allowance);

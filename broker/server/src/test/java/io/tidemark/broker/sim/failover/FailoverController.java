@@ -74,7 +74,7 @@ final class FailoverController {
         }
 
         private void serve(Clock clock) {
-            Allowance allowance = new Allowance(clock, () -> 0);
+            Allowance allowance = new Allowance(clock, world.links::allowanceMs);
             allowance.watchTimers(shard);
             BrokerLifecycle lifecycle = new BrokerLifecycle(shard, clock, config, controller,
                     new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(),

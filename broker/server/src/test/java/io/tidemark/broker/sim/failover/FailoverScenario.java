@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim.failover;
 
+import io.tidemark.replication.log.PartitionLog;
 import static io.tidemark.broker.sim.failover.FailoverWorld.CLICKS;
 import static io.tidemark.broker.sim.failover.FailoverWorld.ORDERS;
 import static io.tidemark.broker.sim.failover.FailoverWorld.VISITS;
@@ -105,6 +106,10 @@ public abstract class FailoverScenario implements LongConsumer {
         assertThat(world.leaders.moves()).as("changes of leaders").isZero();
     }
 
+    static void requireNoFailures(FailoverWorld world) {
+        assertThat(world.writers).allSatisfy(each -> assertThat(each.failures()).as("%s", each).isEmpty());
+    }
+
     /** A process that has ended is replaced at once, whatever the delay of its topics. */
     public static final class Killed extends FailoverScenario {
         @Override
@@ -146,7 +151,7 @@ public abstract class FailoverScenario implements LongConsumer {
         private static void requireWritersLeave(FailoverWorld world, TopicIdPartition partition) {
             world.runForMs(SENT_AWAY_MS);
             assertThat(world.writers).as("writers at the replaced leader")
-                    .noneMatch(each -> each.partition().equals(partition) && each.isSentAwayByStaleLeader()
+                    .noneMatch(each -> each.partition().equals(partition) && each.isWriting()
                             && each.writesTo(FailoverWorld.FIRST_LEADER));
         }
     }
@@ -235,8 +240,7 @@ public abstract class FailoverScenario implements LongConsumer {
             warmUp(world, leader, HEARTBEAT_MS);
             Runnable end = seed % 3 == 2 ? stall(leader) : silence(world, leader, seed % 3 == 1);
             world.runForMs(4_000 + world.random.nextInt(2_500));
-            assertThat(world.writers)
-                    .allSatisfy(each -> assertThat(each.failures()).as("%s", each).isEmpty());
+            requireNoFailures(world);
             end.run();
             requireNothingMoved(world);
         }
@@ -269,6 +273,72 @@ public abstract class FailoverScenario implements LongConsumer {
         }
     }
 
+    /** After queues on the links, a silence that is longer than the session moves nothing. A minute later it does again. */
+    public static final class CongestedLinks extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            world.addWriters(ORDERS, mixOf(seed));
+            warmUp(world, leader, HEARTBEAT_MS);
+            world.links.observe(500 + world.random.nextInt(1_000));
+            world.cutOff(leader);
+            world.runForMs(2 * SESSION_MS);
+            world.network.healAll();
+            requireNothingMoved(world);
+            requireNoFailures(world);
+            world.writers.forEach(FailoverWriter::stop);
+            world.runForMs(60_000);
+            long sinceMs = world.nowMs();
+            world.cutOff(leader);
+            assertThat(world.awaitSuccessor(ORDERS) - sinceMs).as("ms to the next leader").isLessThan(2_000);
+            world.network.healAll();
+        }
+
+        @Override
+        boolean losesNothing() {
+            return true;
+        }
+    }
+
+    /** A follower that reaches only the controllers is not fenced. It delays writes with acks=all for half a second. */
+    public static final class SilentFollower extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            world.addWriters(ORDERS, List.of(seed % 2 == 0 ? Kind.ACKS_ALL : Kind.IDEMPOTENT));
+            world.runForMs(ReplicationLimits.DEFAULT.warmUpMs());
+            warmUp(world, leader, HEARTBEAT_MS);
+            FailoverWriter writer = world.writers.getFirst();
+            int before = writer.acknowledged();
+            world.cut(leader.host, world.broker(3).host);
+            assertThat(world.msUntil("the writer continues", () -> writer.acknowledged() > before + 1))
+                    .isBetween(450L, 900L);
+            requireNothingMoved(world);
+            requireNoFailures(world);
+            world.network.healAll();
+        }
+    }
+
+    /** If no write waits for such a follower, it leaves after the lag time, and readers get the records with acks=1. */
+    public static final class LaggingFollower extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            long lagMs = ReplicationLimits.DEFAULT.replicaLagTimeMaxMs();
+            world.addWriters(ORDERS, List.of(Kind.ACKS_ONE));
+            warmUp(world, leader, HEARTBEAT_MS);
+            world.cut(leader.host, world.broker(3).host);
+            long endOffset = leader.read(ORDERS, PartitionLog::logEndOffset);
+            assertThat(world.msUntil("the follower has left", () -> !world.leaders.of(ORDERS).isr().contains(3)))
+                    .isBetween(lagMs - 100, lagMs * 3 / 2);
+            requireNothingMoved(world);
+            assertThat(leader.read(ORDERS, PartitionLog::highWatermark)).isGreaterThan(endOffset);
+            world.network.healAll();
+        }
+
+        @Override
+        boolean losesNothing() {
+            return true;
+        }
+    }
+
     /** Without controllers, no write fails, acks=1 does not wait for distant followers, and nothing moves afterwards. */
     public static final class ControllersAway extends FailoverScenario {
         @Override
@@ -281,8 +351,7 @@ public abstract class FailoverScenario implements LongConsumer {
             world.runForMs(4_000 + world.random.nextInt(6_000));
             world.controllers.forEach(FailoverController::restart);
             requireNothingMoved(world);
-            assertThat(world.writers)
-                    .allSatisfy(each -> assertThat(each.failures()).as("%s", each).isEmpty());
+            requireNoFailures(world);
             assertThat(world.leaders.answeredBeforeCommit()).isPositive();
             assertThat(world.leaders.answeredAtCommit()).as("writes with acks=1 that have waited").isZero();
         }

@@ -66,6 +66,21 @@ class FailoverSimulationTest {
     }
 
     @Test
+    void congestedLinksExtendTheSessionForAWhile() {
+        Seeds.forEach("failover", 1, 100, new FailoverScenario.CongestedLinks()::accept);
+    }
+
+    @Test
+    void silentFollowerDelaysWritersForHalfASecond() {
+        Seeds.forEach("failover", 2, 100, new FailoverScenario.SilentFollower()::accept);
+    }
+
+    @Test
+    void followerThatNoWriteWaitsForLeavesAfterTheLagTime() {
+        Seeds.forEach("failover", 1, 100, new FailoverScenario.LaggingFollower()::accept);
+    }
+
+    @Test
     void writersContinueWithoutControllers() {
         Seeds.forEach("failover", 2, 100, new FailoverScenario.ControllersAway()::accept);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim.failover;
 
+import io.tidemark.common.port.delay.Congestion;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
@@ -41,6 +42,8 @@ final class FailoverWorld {
     final SimulatedScheduler scheduler;
     final SeededRandomness random;
     final SimulatedNetwork network;
+    /** What all nodes have measured of the queues on their links. */
+    final Congestion links;
     final SimulatedQuorum quorum;
     final SimulatedHost clientHost;
     final FailingFaultHandler faults = new FailingFaultHandler();
@@ -57,6 +60,7 @@ final class FailoverWorld {
         network.setLatency(new LinkLatency(50, 1_000, 1, 0));
         network.datagrams(QuorumFaults.NEVER, QuorumFaults.NEVER);
         network.reorderDatagrams(QuorumFaults.NEVER);
+        links = new Congestion(scheduler.clock());
         clientHost = network.host("clients");
         quorum = new SimulatedQuorum(scheduler, network, random, QuorumFaults.NONE, VOTERS);
         leaders = new LeaderHistory(scheduler.clock());
@@ -110,7 +114,7 @@ final class FailoverWorld {
         controllers.forEach(each -> cut(broker.host, each.host()));
     }
 
-    private void cut(SimulatedHost one, SimulatedHost other) {
+    void cut(SimulatedHost one, SimulatedHost other) {
         network.cut(one, other);
         network.cut(other, one);
     }

@@ -126,7 +126,7 @@ final class FailoverWriter {
     }
 
     private void poll() {
-        if (isStopped || (kind == Kind.STRAY && acknowledged > 0))
+        if (!isWriting())
             return;
         WriterLink open = link;
         if (open != null && kind == Kind.WANDERING
@@ -158,12 +158,13 @@ final class FailoverWriter {
         return kind.acks;
     }
 
-    /**
-     * Returns whether a stale leader sends it away. A batch with acks=all and without a producer id waits for its timeout
-     * instead, since the leader may remain after all, and would then store its retry again.
-     */
-    boolean isSentAwayByStaleLeader() {
-        return kind == Kind.ACKS_ZERO || kind == Kind.ACKS_ONE || kind == Kind.IDEMPOTENT;
+    /** Returns whether it has more to write. */
+    boolean isWriting() {
+        return !isStopped && (kind != Kind.STRAY || acknowledged == 0);
+    }
+
+    int acknowledged() {
+        return acknowledged;
     }
 
     /** Returns whether its current connection leads to a broker. */

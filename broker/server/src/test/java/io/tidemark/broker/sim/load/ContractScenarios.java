@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim.load;
 
+import io.tidemark.broker.node.SimulatedStop;
 import static io.tidemark.broker.sim.load.OverloadSeed.MIB;
 
 import io.tidemark.broker.replica.MetadataCache;
@@ -245,6 +246,59 @@ public final class ContractScenarios {
             world.runFor(2_000);
             requireNormal(world);
         }
+    }
+
+    /** A leader stops in order while its followers lack seconds of records with acks=1. None is lost. */
+    public static final class StopWithBacklog extends AfterBurst {
+        @Override
+        void afterBurst(OverloadWorld world) {
+            world.liveness.markFaulty(0);
+            world.liveness.markReplaced(0);
+            SimulatedStop.begin(Objects.requireNonNull(world.cluster.broker(0).incarnation()),
+                    world.cluster.scheduler.clock(), world::runFor);
+            world.await("the leader is replaced", 2_000, () -> world.ledBy(0).getFirst().leader() > 0);
+            world.runFor(2_000);
+            world.cluster.startStopped();
+        }
+    }
+
+    /** A client without idempotence reconnects while its writes wait in the gate. Only their retries are stored. */
+    public static final class AbandonedWrites extends AfterBurst {
+        @Override
+        void afterBurst(OverloadWorld world) {
+            PipeliningWriter impatient = world.startWriter(world.ledBy(0),
+                    new WriterLoad(ALL, 200, 1_000).withTimeout(12_000));
+            world.runFor(500);
+            impatient.reconnect();
+            world.runFor(500);
+        }
+    }
+
+    /** A burst with acks=1 leaves a backlog of five seconds in one partition, and ends. */
+    abstract static class AfterBurst extends WithoutMinAcks {
+        @Override
+        OverloadSeed adapt(OverloadSeed any) {
+            return any.withOneLeader(1, links(any), List.of(1), 0);
+        }
+
+        /** Even an idle writer notices when its leader stops. */
+        @Override
+        boolean mayFail(WriterLoad writer) {
+            return true;
+        }
+
+        @Override
+        final void run(OverloadWorld world) {
+            world.allowBacklog();
+            PipeliningWriter burst = world.startWriter(world.ledBy(0),
+                    new WriterLoad(1, 100_000, 6 * LINK_BYTES_PER_SECOND));
+            world.runFor(1_000);
+            burst.stop();
+            world.await("the burst is acknowledged", 1_000, world::isIdle);
+            afterBurst(world);
+        }
+
+        abstract void afterBurst(OverloadWorld world);
     }
 
     /** Clients without idempotence write to a topic whose leader has yet to create its logs. They get no error. */

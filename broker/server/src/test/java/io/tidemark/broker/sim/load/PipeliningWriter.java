@@ -82,16 +82,24 @@ final class PipeliningWriter implements WriterConnection.Writer {
         long limitMs = load.isIdempotent() ? load.timeoutMs() : SOCKET_TIMEOUT_MS;
         for (WriterConnection each : List.copyOf(connections.values())) {
             Sent oldest = sentOn(each).peek();
-            if (oldest != null && world.nowMs() - oldest.atMs > limitMs) {
-                each.close();
-                onClosed(each, "no response in time");
-            }
+            if (oldest != null && world.nowMs() - oldest.atMs > limitMs)
+                giveUp(each);
         }
         if (isIdle())
             progressMs = world.nowMs();
         queuedBytes = Math.min(queuedBytes + bytesPerSecond * TICK_MS / 1_000, bytesPerSecond);
         send();
         shard.schedule(TICK_MS, this::tick);
+    }
+
+    private void giveUp(WriterConnection connection) {
+        connection.close();
+        onClosed(connection, "no response in time");
+    }
+
+    /** Sends all unanswered batches again on new connections, as a client whose own timeout has expired. */
+    void reconnect() {
+        shard.execute(() -> List.copyOf(connections.values()).forEach(this::giveUp));
     }
 
     private Deque<Sent> sentOn(WriterConnection connection) {

@@ -42,6 +42,16 @@ class WriteContractSimulationTest {
     }
 
     @Test
+    void orderlyStopLosesNoBacklog() {
+        Seeds.forEach("overload", 1, 100, new ContractScenarios.StopWithBacklog()::accept);
+    }
+
+    @Test
+    void waitingWritesOfAClientThatHasLeftAreNotStored() {
+        Seeds.forEach("overload", 1, 100, new ContractScenarios.AbandonedWrites()::accept);
+    }
+
+    @Test
     void writesWaitForTheLogsOfANewTopic() {
         Seeds.forEach("overload", 2, 100, new ContractScenarios.NewTopic()::accept);
     }

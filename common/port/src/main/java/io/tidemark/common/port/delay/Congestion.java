@@ -8,7 +8,7 @@ import io.tidemark.common.port.Clock;
  * that has been measured. A cut or a dead machine produces no measurement, so on a calm network it is detected quickly.
  * Safe on any thread.
  */
-final class Congestion {
+public final class Congestion {
     /** With the default session of 1.5 s this makes 9 s, which is Kafka's. */
     static final int MAX_ALLOWANCE_MS = 7_500;
 
@@ -22,17 +22,17 @@ final class Congestion {
 
     private final DelayAllowance allowance;
 
-    Congestion(Clock clock) {
+    public Congestion(Clock clock) {
         allowance = new DelayAllowance(clock, MAX_ALLOWANCE_MS, HALF_LIFE_MS);
     }
 
     /** Records by how much a round trip was longer than the shortest one on its path. */
-    void observe(int queuedMs) {
+    public void observe(int queuedMs) {
         if (queuedMs > DELAYED_ACK_MS)
             allowance.raiseTo((long) WAITS_PER_SILENCE * (queuedMs - DELAYED_ACK_MS));
     }
 
-    int allowanceMs() {
+    public int allowanceMs() {
         return allowance.allowanceMs();
     }
 }

@@ -169,10 +169,34 @@ public final class ContractScenarios {
 
     /**
      * Writers with acks 0 and 1 are twice as fast as the followers, for longer than the lag time. They are not held back and
-     * lose nothing, and a writer with acks=all beside them stores nothing twice.
+     * lose nothing. Since they can fill the links at any time, a write with acks=all may time out after its append. Only
+     * an idempotent writer is certain to store nothing twice.
      */
-    public static final class OutrunFollowers extends WithoutMinAcks {
+    public static final class OutrunFollowers extends OutrunningFlood {
+        @Override
+        List<WriterLoad> carefulWriters(WriterLoad plain) {
+            return List.of(plain, plain.idempotent());
+        }
+
+        @Override
+        long maxDuplicatedBytes(WriterLoad writer) {
+            return writer.acks() == ALL && !writer.isIdempotent() ? MAX_IN_DOUBT_BYTES : 0;
+        }
+    }
+
+    /** The same flood, for seeds in which the followers keep their rate in each partition. No writer stores anything twice. */
+    public static final class SteadilyOutrun extends OutrunningFlood {
+        @Override
+        List<WriterLoad> carefulWriters(WriterLoad plain) {
+            return List.of(plain);
+        }
+    }
+
+    /** A flood with acks 0 and 1, beside light writers with acks=all. */
+    abstract static class OutrunningFlood extends WithoutMinAcks {
         private static final long FLOOD_MS = 2 * LAG_MS + 4_000;
+
+        abstract List<WriterLoad> carefulWriters(WriterLoad plain);
 
         @Override
         OverloadSeed adapt(OverloadSeed any) {
@@ -193,14 +217,15 @@ public final class ContractScenarios {
             int batchBytes = world.seed.writers().batchBytes();
             PipeliningWriter fast = world.startWriter(world.ledBy(0),
                     new WriterLoad(1, batchBytes, MIB).withTimeout(5_000));
-            PipeliningWriter silent = world.startWriter(world.ledBy(0), new WriterLoad(0, batchBytes, MIB));
-            PipeliningWriter careful = world.startWriter(world.ledBy(0),
-                    new WriterLoad(ALL, 200, 1_000).withTimeout(5_000 * (1 + (int) (world.seed.seed() % 6))));
+            world.startWriter(world.ledBy(0), new WriterLoad(0, batchBytes, MIB));
+            int timeoutMs = 5_000 * (1 + (int) (world.seed.seed() % 6));
+            carefulWriters(new WriterLoad(ALL, 200, 1_000).withTimeout(timeoutMs))
+                    .forEach(each -> world.startWriter(world.ledBy(0), each));
             world.runFor(FLOOD_MS);
             requireP99(fast, 200);
             if (fast.acknowledgedBytes() < MIB * FLOOD_MS / 1_000 * 9 / 10)
                 throw new AssertionError(fast + " has written only " + fast.acknowledgedBytes() + " bytes");
-            List.of(fast, silent, careful).forEach(PipeliningWriter::stop);
+            world.writers().forEach(PipeliningWriter::stop);
             world.await("the followers have caught up", 2 * FLOOD_MS,
                     () -> world.isIdle() && world.cluster.hasConverged());
             world.liveness.markAllHealthy();

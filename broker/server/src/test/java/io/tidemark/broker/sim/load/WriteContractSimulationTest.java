@@ -33,7 +33,12 @@ class WriteContractSimulationTest {
 
     @Test
     void aPartitionThatAFollowersFetchPassedOverIsServedNext() {
-        new ContractScenarios.OutrunFollowers().accept(9);
+        new ContractScenarios.SteadilyOutrun().accept(9);
+    }
+
+    @Test
+    void aWriteDoesNotJoinABacklogThatWouldOutlastItsTimeout() {
+        Seeds.forEach(2, new ContractScenarios.SteadilyOutrun()::accept);
     }
 
     @Test

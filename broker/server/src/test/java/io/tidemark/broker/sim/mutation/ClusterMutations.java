@@ -141,7 +141,7 @@ public final class ClusterMutations {
                     "return unreplicatedBytes <= bytesPerMs * (deadlineMs - nowMs);",
                     "return true;"),
             new Mutation("a write joins a backlog because of one large fetch",
-                    ContractScenarios.OutrunFollowers.class, 1, FLOW + "ReplicationWindow",
+                    ContractScenarios.SteadilyOutrun.class, 1, FLOW + "ReplicationWindow",
                     "sustained.add(bytes, nowMs);", "sustained.add(100 * bytes, nowMs);"),
             new Mutation("the shared window lends without a limit", OverloadScenario.Saturation.class, 1,
                     FLOW + "SharedWindow", "if (lentBytes < leastBytes)", "if (true)"),

@@ -131,6 +131,12 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
             contact.onFollowerFetch(brokerId, maxWaitMs);
     }
 
+    @Override
+    public boolean isFollowedBy(int brokerId) {
+        return contact == null
+                || !contact.hasLostFollower(brokerId, node.get(ReplicationKeys.REPLICA_FETCH_WAIT_MAX_MS));
+    }
+
     /**
      * Returns whether this broker's session has expired, and another one may lead the partition by now. A successor
      * would not fetch from a fenced broker, so if all candidates still do, it is the controllers that are down.
@@ -153,9 +159,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
         if (contact == null || partition == null || partition.leader() != node.nodeId()
                 || !contact.isSessionExpired())
             return false;
-        int fetchWaitMs = node.get(ReplicationKeys.REPLICA_FETCH_WAIT_MAX_MS);
-        return partition.isr().stream()
-                .anyMatch(each -> each != node.nodeId() && contact.hasLostFollower(each, fetchWaitMs));
+        return partition.isr().stream().anyMatch(each -> each != node.nodeId() && !isFollowedBy(each));
     }
 
     private boolean isIsolatedLeaderOf(TopicIdPartition partition) {

@@ -276,6 +276,11 @@ public final class IsrTracker {
         return lease.isStillStale(registration.isr());
     }
 
+    /** As {@link LeaderLease#isFollowed}. */
+    public boolean isFollowed() {
+        return lease.isFollowed(registration.isr(), local.log().logEndOffset());
+    }
+
     /** As {@link LeaderLease#isHeld}. */
     public boolean holdsLease() {
         return lease.isHeld(registration.isr(), isUnderMinIsr());

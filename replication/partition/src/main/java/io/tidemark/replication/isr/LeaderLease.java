@@ -66,6 +66,18 @@ final class LeaderLease {
         return isStale;
     }
 
+    /** Returns whether any member still copies the log. One that has all of it does not repeat its position. */
+    boolean isFollowed(BrokerIds isr, long logEndOffset) {
+        long beforeMs = context.nowMs() - context.limits().quickLagMs();
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress each = followers.get(i);
+            boolean isIdle = each.logEndOffset() == logEndOffset && context.cluster().isFollowedBy(each.brokerId());
+            if (isr.contains(each.brokerId()) && (isIdle || each.lastSeenMs() > beforeMs))
+                return true;
+        }
+        return false;
+    }
+
     /** Called when the replica no longer leads. */
     void end() {
         if (isStale)

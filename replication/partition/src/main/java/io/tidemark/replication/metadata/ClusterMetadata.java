@@ -66,6 +66,11 @@ public interface ClusterMetadata {
         return Integer.MAX_VALUE;
     }
 
+    /** Returns whether a broker still sends fetches to this one, for any partition. */
+    default boolean isFollowedBy(int brokerId) {
+        return true;
+    }
+
     /** Returns the node's allowance: how much longer than usual a running broker may be silent. */
     default int allowanceMs() {
         return 0;

@@ -435,9 +435,15 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         advanceHighWatermark();
         checkSilentFollowers();
         if ((!produces.isEmpty() || gate.isHolding()) && isr.checkStale())
-            produces.failAll(ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER));
+            sendWritersAway();
         gate.recheck();
         setTimer();
+    }
+
+    /** A batch that a follower copies will probably be committed, so it keeps waiting unless it is safe to retry. */
+    private void sendWritersAway() {
+        boolean isFollowed = isr.isFollowed();
+        produces.failIf(each -> !isFollowed || each.isSafeToRetry(), Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     private void setTimer() {

@@ -362,6 +362,27 @@ public abstract class FailoverScenario implements LongConsumer {
         }
     }
 
+    /**
+     * A follower ends with the active controller, and the election is slow. The leader turns stale, but remains. Its other
+     * follower has the waiting batch of a writer without idempotence, so an error would certainly duplicate that batch.
+     */
+    public static final class SlowElection extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            world.addWriters(ORDERS, List.of(Kind.ACKS_ALL));
+            world.addWriters(ORDERS, mixOf(seed));
+            warmUp(world, leader, HEARTBEAT_MS);
+            world.controllers.forEach(each -> each.process().kill());
+            world.broker(3).kill();
+            world.runForMs(5_000 + world.random.nextInt(6_000));
+            assertThat(leader.running().images.hasStaleLeaders()).isTrue();
+            world.controllers.forEach(FailoverController::restart);
+            requireNothingMoved(world);
+            assertThat(world.writers.getFirst().failures()).isEmpty();
+            world.broker(3).restart();
+        }
+    }
+
     /** Failures of any kind and length follow each other closely, and the active controller may end during each. */
     public static final class RandomFailures extends FailoverScenario {
         private static final int FAILURES = 6;

@@ -86,6 +86,11 @@ class FailoverSimulationTest {
     }
 
     @Test
+    void slowElectionOfAControllerDuplicatesNothing() {
+        Seeds.forEach("failover", 2, 100, new FailoverScenario.SlowElection()::accept);
+    }
+
+    @Test
     void randomFailuresLoseNothingThatWasCommitted() {
         Seeds.forEach("failover", 3, 300, new FailoverScenario.RandomFailures()::accept);
     }

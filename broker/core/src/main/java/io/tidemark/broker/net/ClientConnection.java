@@ -121,6 +121,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         return responses.size() > 0 || !memory.mayRead();
     }
 
+    /** As {@link ResponseOrder#isBehindOthers}. */
+    public boolean isBehindOthers(int correlationId) {
+        return responses.isBehindOthers(correlationId);
+    }
+
     @Nullable
     SocketAddress socketAddress() {
         return channel.remoteAddress();

@@ -162,6 +162,12 @@ final class ResponseOrder {
                 && oldest.apiKey() == ApiKeys.PRODUCE;
     }
 
+    /** Returns whether a response to this request would have to wait for that to an earlier one. */
+    boolean isBehindOthers(int correlationId) {
+        return pending.size() > 1 && !(pending.getFirst().request instanceof UnansweredRequest.OfKafka oldest
+                && oldest.correlationId() == correlationId);
+    }
+
     int size() {
         return pending.size();
     }

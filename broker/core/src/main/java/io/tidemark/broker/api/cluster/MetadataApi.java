@@ -73,7 +73,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
 
     @Override
     public void handle(ApiRequest<MetadataRequestData> request, Responder<MetadataResponseData> responder) {
-        if (namesTopics(request) && images.isFindingOut() && !request.connection().isClosed()) {
+        if (namesTopics(request) && mustWait(request) && !request.connection().isClosed()) {
             request.connection().shard().schedule(FIND_OUT_POLL_MS, () -> handle(request, responder));
             return;
         }
@@ -88,6 +88,15 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
             new NamedTopics(view, request, response).addAll();
         addBrokers(response, view, request);
         responder.respond(response);
+    }
+
+    /**
+     * A successor is named only in a response that leaves at once. One that has waited behind writes would arrive when the
+     * doubt is over, right before its correction. librdkafka 2.0 then stays with the wrong broker for good.
+     */
+    private boolean mustWait(ApiRequest<MetadataRequestData> request) {
+        return images.isFindingOut() || (images.hasStaleLeaders()
+                && request.connection().isBehindOthers(request.header().correlationId()));
     }
 
     private static boolean wantsAll(MetadataRequestData requested, short version) {

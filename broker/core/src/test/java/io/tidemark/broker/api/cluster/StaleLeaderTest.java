@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.api.TestRequests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
@@ -88,6 +89,23 @@ class StaleLeaderTest {
             MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, 12);
             assertThat(response.topics().find("t").partitions().getFirst().leaderId())
                     .isEqualTo(TestBroker.OTHER);
+        }
+    }
+
+    @Test
+    void responseBehindAWaitingOneNamesNoSuccessorOnceTheDoubtIsResolved() throws Exception {
+        Uuid other = broker.topicOn("other", TestBroker.SELF, TestBroker.OTHER);
+        try (RawClient client = broker.connect()) {
+            client.send(broker.frame(ApiKeys.PRODUCE, 10,
+                    TestRequests.produce(-1, TestRequests.to("other", other, TestRequests.part(0, TestRequests.records(TestRequests.T0))))));
+            client.send(broker.frame(ApiKeys.METADATA, 12, new MetadataRequestData().setTopics(null)));
+            // The only shard has handled both by the time that it answers this one.
+            brokers(List.of());
+            broker.setLeaderStale(doubted, false);
+            broker.reassign(other, List.of(TestBroker.OTHER));
+            client.receive();
+            MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, 12);
+            assertThat(response.topics().find("t").partitions().getFirst().leaderId()).isEqualTo(TestBroker.SELF);
         }
     }
 

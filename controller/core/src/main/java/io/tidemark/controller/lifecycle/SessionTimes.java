@@ -33,8 +33,13 @@ final class SessionTimes {
         return sessionMs;
     }
 
-    /** Records the time between two heartbeats of a session. */
+    /**
+     * Records the time between two heartbeats of a session. One beyond the session and the allowance was a failure, such as
+     * a pause of this controller, and must not slow down the next failover.
+     */
     void onHeartbeat(long gapMs) {
+        if (gapMs > sessionMs + allowance.ms())
+            return;
         allowance.onHeartbeat(gapMs - Math.max(intervalMs, LeaseTerms.longestIntervalMs(sessionMs)));
     }
 

@@ -51,6 +51,7 @@ final class FailoverController {
     private final class ControllerProcess implements QuorumListener, ControllerActivationListener {
         private final SimulatedProcess process = world.scheduler.process("controller-" + id);
         private final SimulatedShard shard = process.shard("controller-" + id);
+        private final Allowance allowance = new Allowance(world.scheduler.clock(), world.links::allowanceMs);
         private final QuorumController controller;
         private final MetadataPullService pulls;
         private final ControllerIdentity identity;
@@ -74,7 +75,6 @@ final class FailoverController {
         }
 
         private void serve(Clock clock) {
-            Allowance allowance = new Allowance(clock, world.links::allowanceMs);
             allowance.watchTimers(shard);
             BrokerLifecycle lifecycle = new BrokerLifecycle(shard, clock, config, controller,
                     new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty(),
@@ -153,6 +153,10 @@ final class FailoverController {
 
     SimulatedHost host() {
         return world.quorum.host(id);
+    }
+
+    int allowanceMs() {
+        return running.allowance.ms();
     }
 
     SimulatedProcess process() {

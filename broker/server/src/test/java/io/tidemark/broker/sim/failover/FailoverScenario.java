@@ -273,6 +273,21 @@ public abstract class FailoverScenario implements LongConsumer {
         }
     }
 
+    /** A controller that continues after a pause finds old heartbeats. They do not make its next failover slower. */
+    public static final class PausedController extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            world.addWriters(ORDERS, mixOf(seed));
+            warmUp(world, leader, HEARTBEAT_MS);
+            FailoverController paused = world.activeController();
+            paused.process().pause();
+            world.runForMs(3_000 + world.random.nextInt(3_000));
+            paused.process().resume();
+            requireNothingMoved(world);
+            assertThat(world.controllers).extracting(FailoverController::allowanceMs).containsOnly(0);
+        }
+    }
+
     /** After queues on the links, a silence that is longer than the session moves nothing. A minute later it does again. */
     public static final class CongestedLinks extends FailoverScenario {
         @Override

@@ -66,6 +66,11 @@ class FailoverSimulationTest {
     }
 
     @Test
+    void pauseOfTheActiveControllerGivesNoAllowance() {
+        Seeds.forEach("failover", 3, 100, new FailoverScenario.PausedController()::accept);
+    }
+
+    @Test
     void congestedLinksExtendTheSessionForAWhile() {
         Seeds.forEach("failover", 1, 100, new FailoverScenario.CongestedLinks()::accept);
     }

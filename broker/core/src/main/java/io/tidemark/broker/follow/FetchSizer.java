@@ -91,7 +91,7 @@ final class FetchSizer {
         long wanted = Math.max(bytes,
                 lane == FetchLane.LIGHT ? MIN_LIGHT_BYTES : (long) MIN_BYTES * lane.weight());
         size = (int) Math.min(wanted, settings.maxBytesOf(lane));
-        // Clients' largest batches have just under 1 MiB, and the part of a batch that ends a response is sent again.
+        // Clients' largest batches have just under 1 MiB, so a fraction of that would stay unused.
         return size > MIN_BYTES ? size - size % MIN_BYTES : size;
     }
 

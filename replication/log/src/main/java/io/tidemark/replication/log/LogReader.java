@@ -30,7 +30,7 @@ final class LogReader {
         /** A reader that gets all batches as they are, such as a follower. */
         COPYING,
         /** As {@link #COPYING}, but the region ends with a whole batch, and its end offset follows that batch. */
-        PIPELINING,
+        REPLICATING,
         /**
          * A consumer. Its responses never begin with batches that compaction has emptied: Kafka's own client skips
          * them, but most others fetch the same offset again and again, or fail.
@@ -75,7 +75,7 @@ final class LogReader {
     /** As {@link LogPin#read}. */
     LogRead readRetained(long offset, long upTo, int maxBytes) {
         return read(Math.min(segments.first().baseOffset(), offsets.logStartOffset()), offset, upTo, maxBytes,
-                true, Reader.PIPELINING);
+                true, Reader.REPLICATING);
     }
 
     private LogRead read(long start, long offset, long upTo, int maxBytes, boolean atLeastOneBatch,
@@ -189,7 +189,7 @@ final class LogReader {
             segments.get(index - 1).passed();
         if (bytes == 0)
             return new Damaged(segment.damageAt(offset));
-        return reader == Reader.PIPELINING && from + bytes < end
+        return reader == Reader.REPLICATING && from + bytes < end
                 ? wholeBatches(index, offset, from, from + bytes)
                 : region(index, from, bytes, bound);
     }

@@ -322,7 +322,7 @@ public final class PartitionLog {
 
     /** As {@link #read}, without a partial batch: the next read can continue at the region's end offset. */
     public LogRead readWholeBatches(long offset, long upTo, int maxBytes, boolean atLeastOneBatch) {
-        return parts.reader().read(offset, upTo, maxBytes, atLeastOneBatch, Reader.PIPELINING);
+        return parts.reader().read(offset, upTo, maxBytes, atLeastOneBatch, Reader.REPLICATING);
     }
 
     /** As {@link #read}, for a consumer: the result begins with a batch that has records. */

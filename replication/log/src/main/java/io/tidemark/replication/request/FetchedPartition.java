@@ -34,7 +34,7 @@ public record FetchedPartition(Errors error, long highWatermark, long lastStable
         THROTTLED,
         /** A batch that does not fit into what other partitions have left of the response. The reader is not woken for it. */
         BATCH_TOO_LARGE,
-        /** Records in a newer segment, or after a full piece of a pipelined fetch. Waiting would add none. */
+        /** Records in a newer segment, or after a full piece of a follower's fetch. Waiting would add none. */
         IN_NEWER_SEGMENT,
         /**
          * Possibly records behind many batches that compaction has emptied. The next read continues the search; the

@@ -71,7 +71,8 @@ final class LeaderLease {
         long beforeMs = context.nowMs() - context.limits().quickLagMs();
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress each = followers.get(i);
-            boolean isIdle = each.logEndOffset() == logEndOffset && context.cluster().isFollowedBy(each.brokerId());
+            boolean isIdle = each.logEndOffset() == logEndOffset
+                    && context.cluster().isFollowedBy(each.brokerId());
             if (isr.contains(each.brokerId()) && (isIdle || each.lastSeenMs() > beforeMs))
                 return true;
         }

@@ -120,8 +120,10 @@ final class PartitionReads {
         // Under load most partitions of a follower's session find the response full, and need no lookup for that.
         if (fetch.maxBytes() == 0 && !atLeastOneBatch && offset < end && offset >= log.logStartOffset())
             return answer(local, fetch, end, Nothing.BATCH_TOO_LARGE);
+        // A follower would discard a partial batch, which can be half of a response.
+        boolean isWhole = fetch.reader() instanceof FetchReader.Follower;
         return answer(local, fetch, end,
-                fetch.isPipelined() ? log.readWholeBatches(offset, end, fetch.maxBytes(), atLeastOneBatch)
+                isWhole ? log.readWholeBatches(offset, end, fetch.maxBytes(), atLeastOneBatch)
                         : log.read(offset, end, fetch.maxBytes(), atLeastOneBatch));
     }
 

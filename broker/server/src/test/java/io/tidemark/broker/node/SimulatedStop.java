@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
 public final class SimulatedStop {
     private SimulatedStop() {}
 
-    /** @param runForMs advances the simulation while the node's thread would wait */
+    /** Returns when the handover has begun; {@code runForMs} advances the simulation while the node's thread would wait. */
     public static void begin(ClusterBroker.Incarnation process, Clock clock, LongConsumer runForMs) {
         try {
             new BacklogDrain(clock, delayMs -> {
@@ -29,6 +29,7 @@ public final class SimulatedStop {
 
     private static List<ReplicaReading> read(ShardReplicas replicas, TopicsImage topics) {
         return ((SimulatedShard) replicas.shard())
-                .call(() -> replicas.partitions().stream().map(each -> ReplicaReading.of(each, topics)).toList());
+                .call(() -> replicas.partitions().stream().map(each -> ReplicaReading.of(each, topics))
+                        .toList());
     }
 }

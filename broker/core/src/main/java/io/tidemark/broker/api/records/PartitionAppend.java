@@ -28,6 +28,9 @@ final class PartitionAppend implements ProduceListener {
             -1, -1, -1);
     private static final long NO_LOG_START = -1;
 
+    /** The time to copy a full window, with a margin. It is kept free for a batch that a retry would duplicate. */
+    private static final int REPLICATION_RESERVE_MS = 4_000;
+
     private final ProduceRequestState request;
     private final int index;
     private final @Nullable TopicIdPartition target;
@@ -143,7 +146,7 @@ final class PartitionAppend implements ProduceListener {
 
     /** As {@link ProduceRequestState#appendDeadlineMs}. */
     long appendDeadlineMs() {
-        return request.appendDeadlineMs();
+        return request.appendDeadlineMs(risksDuplicate() ? REPLICATION_RESERVE_MS : 0);
     }
 
     ClientConnection connection() {

@@ -53,8 +53,8 @@ final class ProduceRequestState {
     private static final long NO_LOG_START = -1;
     /** The timeout of a request with acks=0. Its client does not wait for a response, and would not send it again. */
     static final int TIMEOUT_WITHOUT_ACKS_MS = 300_000;
-    /** This part of a timeout is kept for the time after the append, where an error can cause a duplicate. */
-    private static final int AFTER_APPEND_ONE_IN = 4;
+    /** The least part of a timeout that is kept for the time before the append, and for the time after it. */
+    private static final int LEAST_PART_ONE_IN = 4;
 
     /** One topic of the request, with its appends in the request's order. */
     private record TopicAppends(TopicProduceData topic, List<PartitionAppend> writes) {}
@@ -124,9 +124,14 @@ final class ProduceRequestState {
         return arrivedMs + timeoutMs();
     }
 
-    /** Returns until when its batches may wait for their append. */
-    long appendDeadlineMs() {
-        return deadlineMs() - timeoutMs() / AFTER_APPEND_ONE_IN;
+    /**
+     * Returns until when a batch may wait for its append.
+     *
+     * @param reserveMs how much should be left after the append
+     */
+    long appendDeadlineMs(int reserveMs) {
+        int partMs = timeoutMs() / LEAST_PART_ONE_IN;
+        return deadlineMs() - Math.clamp(reserveMs, partMs, timeoutMs() - partMs);
     }
 
     private int timeoutMs() {

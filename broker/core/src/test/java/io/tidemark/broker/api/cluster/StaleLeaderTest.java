@@ -1,9 +1,9 @@
 package io.tidemark.broker.api.cluster;
 
-import io.tidemark.broker.api.TestRequests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.api.TestRequests;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -97,7 +97,8 @@ class StaleLeaderTest {
         Uuid other = broker.topicOn("other", TestBroker.SELF, TestBroker.OTHER);
         try (RawClient client = broker.connect()) {
             client.send(broker.frame(ApiKeys.PRODUCE, 10,
-                    TestRequests.produce(-1, TestRequests.to("other", other, TestRequests.part(0, TestRequests.records(TestRequests.T0))))));
+                    TestRequests.produce(-1, TestRequests.to("other", other,
+                            TestRequests.part(0, TestRequests.records(TestRequests.T0))))));
             client.send(broker.frame(ApiKeys.METADATA, 12, new MetadataRequestData().setTopics(null)));
             // The only shard has handled both by the time that it answers this one.
             brokers(List.of());
@@ -105,7 +106,8 @@ class StaleLeaderTest {
             broker.reassign(other, List.of(TestBroker.OTHER));
             client.receive();
             MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, 12);
-            assertThat(response.topics().find("t").partitions().getFirst().leaderId()).isEqualTo(TestBroker.SELF);
+            assertThat(response.topics().find("t").partitions().getFirst().leaderId())
+                    .isEqualTo(TestBroker.SELF);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sim.failover;
 
-import io.tidemark.replication.log.PartitionLog;
 import static io.tidemark.broker.sim.failover.FailoverWorld.CLICKS;
 import static io.tidemark.broker.sim.failover.FailoverWorld.ORDERS;
 import static io.tidemark.broker.sim.failover.FailoverWorld.VISITS;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.sim.failover.FailoverWriter.Kind;
 import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.call.LeaseTerms;
+import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.sim.LinkLatency;
@@ -341,7 +341,8 @@ public abstract class FailoverScenario implements LongConsumer {
             warmUp(world, leader, HEARTBEAT_MS);
             world.cut(leader.host, world.broker(3).host);
             long endOffset = leader.read(ORDERS, PartitionLog::logEndOffset);
-            assertThat(world.msUntil("the follower has left", () -> !world.leaders.of(ORDERS).isr().contains(3)))
+            assertThat(
+                    world.msUntil("the follower has left", () -> !world.leaders.of(ORDERS).isr().contains(3)))
                     .isBetween(lagMs - 100, lagMs * 3 / 2);
             requireNothingMoved(world);
             assertThat(leader.read(ORDERS, PartitionLog::highWatermark)).isGreaterThan(endOffset);

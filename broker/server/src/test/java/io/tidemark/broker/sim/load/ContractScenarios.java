@@ -1,8 +1,8 @@
 package io.tidemark.broker.sim.load;
 
-import io.tidemark.broker.node.SimulatedStop;
 import static io.tidemark.broker.sim.load.OverloadSeed.MIB;
 
+import io.tidemark.broker.node.SimulatedStop;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.sim.SimulatedPartition;
 import io.tidemark.broker.sim.load.OverloadSeed.Links;
@@ -53,6 +53,13 @@ public final class ContractScenarios {
             return writer.acks() != 0 && writer.timeoutMs() < 30_000;
         }
 
+        /** A leader appends 4 MiB before it knows its followers' rate. The slowest links need a whole timeout for that. */
+        @Override
+        long maxDuplicatedBytes(OverloadWorld world, WriterLoad writer) {
+            boolean isTooShort = writer.acks() != 0 && writer.timeoutMs() < world.longestBacklogMs();
+            return isTooShort && !writer.isIdempotent() ? MAX_IN_DOUBT_BYTES : 0;
+        }
+
         @Override
         void run(OverloadWorld world) {
             world.runFor(LAG_MS);
@@ -90,7 +97,7 @@ public final class ContractScenarios {
         }
 
         @Override
-        long maxDuplicatedBytes(WriterLoad writer) {
+        long maxDuplicatedBytes(OverloadWorld world, WriterLoad writer) {
             return writer.isIdempotent() || writer.acks() == 0 ? 0 : MAX_IN_DOUBT_BYTES;
         }
 
@@ -179,7 +186,7 @@ public final class ContractScenarios {
         }
 
         @Override
-        long maxDuplicatedBytes(WriterLoad writer) {
+        long maxDuplicatedBytes(OverloadWorld world, WriterLoad writer) {
             return writer.acks() == ALL && !writer.isIdempotent() ? MAX_IN_DOUBT_BYTES : 0;
         }
     }

@@ -64,7 +64,7 @@ public abstract class OverloadScenario implements LongConsumer {
         return false;
     }
 
-    long maxDuplicatedBytes(WriterLoad writer) {
+    long maxDuplicatedBytes(OverloadWorld world, WriterLoad writer) {
         return 0;
     }
 

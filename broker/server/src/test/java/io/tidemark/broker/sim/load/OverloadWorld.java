@@ -217,7 +217,7 @@ final class OverloadWorld {
         for (PipeliningWriter writer : writers) {
             long bytes = duplicates.stream().filter(each -> each.writer().equals(writer))
                     .mapToLong(StoredBatches.Batch::bytes).sum();
-            if (bytes > scenario.maxDuplicatedBytes(writer.load))
+            if (bytes > scenario.maxDuplicatedBytes(this, writer.load))
                 throw new AssertionError(bytes + " bytes of " + writer + " are stored twice");
             if (!writer.failures().isEmpty() && !scenario.mayFail(writer.load))
                 throw new AssertionError(writer + " has failed: " + writer.failures().getFirst());
@@ -246,10 +246,19 @@ final class OverloadWorld {
             throw new AssertionError("broker " + broker.id + " has " + bytes + " dirty bytes");
     }
 
+    /** Returns how long a link takes to copy the largest backlog that a leader may have. */
+    long longestBacklogMs() {
+        return 1_000 * maxUnreplicatedBytes(ledBy(0)) / seed.links().bytesPerSecond();
+    }
+
+    private long maxUnreplicatedBytes(List<StoredBatches> led) {
+        return BROKER_ALLOWANCE_BYTES + (long) MIB * Math.min(seed.shards(), led.size())
+                + led.size() * PARTITION_ALLOWANCE_BYTES + MAX_AHEAD_SECONDS * seed.links().bytesPerSecond();
+    }
+
     private void checkUnreplicated(List<StoredBatches> led) {
         long bytes = led.stream().mapToLong(StoredBatches::unreplicatedBytes).sum();
-        long limit = BROKER_ALLOWANCE_BYTES + (long) MIB * Math.min(seed.shards(), led.size())
-                + led.size() * PARTITION_ALLOWANCE_BYTES + MAX_AHEAD_SECONDS * seed.links().bytesPerSecond();
+        long limit = maxUnreplicatedBytes(led);
         if (bytes > limit)
             throw new AssertionError("a leader has " + bytes + " unreplicated bytes at " + cluster.nowMs()
                     + " ms, more than " + limit);

@@ -187,7 +187,8 @@ public final class ReplicationKeys {
 
     /** Whether a broker's key cannot be set for a single one, since all leaders or the controllers must agree on it. */
     public static boolean isClusterWide(String name) {
-        return bindsAllLeaders(name) || BalanceKeys.has(name) || name.equals(DELETED_TOPIC_RETENTION_MS.name())
+        return bindsAllLeaders(name) || BalanceKeys.has(name)
+                || name.equals(DELETED_TOPIC_RETENTION_MS.name())
                 || name.equals(DELETED_TOPIC_MAX_COUNT.name());
     }
 

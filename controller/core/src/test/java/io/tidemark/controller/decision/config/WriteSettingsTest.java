@@ -42,7 +42,8 @@ class WriteSettingsTest {
     void settingThatTheNextLeaderWouldLackIsRefused(String key, String value) {
         upgrade();
         assertThat(alter(ConfigResource.Type.BROKER, "0", ConfigOperation.set(key, value)))
-                .hasValueSatisfying(refusal -> assertThat(refusal.toString()).contains(key, "for all brokers"));
+                .hasValueSatisfying(
+                        refusal -> assertThat(refusal.toString()).contains(key, "for all brokers"));
     }
 
     @Test

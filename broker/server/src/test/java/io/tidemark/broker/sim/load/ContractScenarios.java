@@ -64,7 +64,8 @@ public final class ContractScenarios {
         void run(OverloadWorld world) {
             world.runFor(LAG_MS);
             world.writers().forEach(PipeliningWriter::stop);
-            world.await("the burst is over", 30_000, world::isIdle);
+            // A writer with acks=0 is idle as soon as its socket is empty.
+            world.await("the burst is over", 30_000, () -> world.isIdle() && world.cluster.hasConverged());
             requireNormal(world);
         }
     }

@@ -204,7 +204,11 @@ public abstract class OverloadScenario implements LongConsumer {
     public static final class PausedFollower extends OverloadScenario {
         @Override
         OverloadSeed adapt(OverloadSeed any) {
-            return any.withOneLeader(3, new Links(32L * MIB, 0, 140), any.writers().acks(), 8L * MIB);
+            // Fewer connections could not offer this load with 1 MiB in doubt each.
+            OverloadSeed.Writers writers = new OverloadSeed.Writers(8, any.writers().acks(),
+                    any.writers().batchBytes(), 8L * MIB);
+            return new OverloadSeed(any.seed(), new Links(32L * MIB, 0, 140), writers,
+                    Math.min(3, any.partitions()), 1, any.shards(), any.memoryBytes());
         }
 
         @Override

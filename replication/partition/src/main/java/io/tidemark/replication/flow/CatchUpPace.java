@@ -36,6 +36,7 @@ final class CatchUpPace {
     private final long burstMs;
     private long periodStartMs;
     private long writtenBytes;
+    private long queuedBytes;
     private long copiedBytes;
     private int writtenPartitions;
 
@@ -63,10 +64,16 @@ final class CatchUpPace {
         private long countedPeriodMs = Long.MIN_VALUE;
         private double ownPaidMs;
 
-        /** @param bytes of the append, times the followers that catch up */
-        void appended(long bytes) {
+        /**
+         * Counts an append.
+         *
+         * @param bytes its size, times the followers that catch up
+         * @param isQueued as {@link ReplicationWindow#hasQueue}
+         */
+        void appended(long bytes, boolean isQueued) {
             double nowMs = roll();
             writtenBytes += bytes;
+            queuedBytes += isQueued ? bytes : 0;
             if (countedPeriodMs != periodStartMs)
                 writtenPartitions++;
             countedPeriodMs = periodStartMs;
@@ -110,14 +117,20 @@ final class CatchUpPace {
         sharingPartitions = writtenPartitions;
         periodStartMs = nowMs;
         writtenBytes = 0;
+        queuedBytes = 0;
         copiedBytes = 0;
         writtenPartitions = 0;
         return nowMs;
     }
 
-    /** Unless the window holds writers back, they leave a follower that is as fast as the others room to catch up. */
+    /** Writers with few bytes in flight can fill the links without filling a window. */
+    private boolean areLinksFull() {
+        return shared.isSaturated() || queuedBytes > writtenBytes / 2;
+    }
+
+    /** Unless the writers fill the links, they leave a follower that is as fast as the others room to catch up. */
     private void beginIfNeeded(double written, double copied) {
-        if (!shared.isSaturated() || copied == 0 || copied >= MIN_GAIN * written)
+        if (!areLinksFull() || copied == 0 || copied >= MIN_GAIN * written)
             return;
         unpacedBytesPerMs = written;
         bytesPerMs = WRITERS_PART * Math.max(written, copied);

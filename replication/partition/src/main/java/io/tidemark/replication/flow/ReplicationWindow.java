@@ -81,6 +81,11 @@ final class ReplicationWindow {
         wasBypassed = wasBypassed || !fits(bytes);
     }
 
+    /** Returns whether the followers need more than a quarter of the window's time for what is unreplicated. */
+    boolean hasQueue() {
+        return unreplicatedBytes > replicated.get(shared.nowMs()) / 4;
+    }
+
     private boolean isOverfull() {
         return unreplicatedBytes > size(shared.nowMs());
     }

@@ -87,7 +87,7 @@ public final class WriteGate {
         if (write.awaitsReplication()) {
             window.spendCredit(bytes);
             if (catchUp != null)
-                catchUp.appended((long) bytes * catchingUpFollowers);
+                catchUp.appended((long) bytes * catchingUpFollowers, window.hasQueue());
         } else {
             hasUnreplicatedAcks = true;
             window.bypass(bytes);

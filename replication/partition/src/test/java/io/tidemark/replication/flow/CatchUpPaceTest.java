@@ -29,11 +29,11 @@ class CatchUpPaceTest {
             if (isSaturated)
                 shared.markSaturated();
             if (heavy.delayMs() == 0) {
-                heavy.appended((long) offered * STEP_MS);
+                heavy.appended((long) offered * STEP_MS, false);
                 written += (long) offered * STEP_MS;
             }
             longestLightDelayMs = Math.max(longestLightDelayMs, light.delayMs());
-            light.appended(100);
+            light.appended(100, false);
             heavy.copied(copied * STEP_MS);
             scheduler.runForMs(STEP_MS, 100);
         }
@@ -103,8 +103,8 @@ class CatchUpPaceTest {
         isSaturated = true;
         settledRate(1_000, 1_000);
         for (int i = 0; i < 10; i++)
-            shared.newCatchUpShare().appended(1_000_000);
-        heavy.appended(100_000_000);
+            shared.newCatchUpShare().appended(1_000_000, false);
+        heavy.appended(100_000_000, false);
         assertThat(heavy.delayMs()).isBetween((long) PERIOD_MS, 2L * PERIOD_MS);
     }
 
@@ -112,7 +112,7 @@ class CatchUpPaceTest {
     void hugeBatchDelaysItsPartitionByLessThanAPeriod() {
         isSaturated = true;
         settledRate(1_000, 1_000);
-        heavy.appended(100_000_000);
+        heavy.appended(100_000_000, false);
         assertThat(heavy.delayMs()).isBetween(PERIOD_MS / 2L, (long) PERIOD_MS);
     }
 }

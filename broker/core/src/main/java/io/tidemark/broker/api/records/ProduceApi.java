@@ -179,6 +179,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         }
         if (partition.log().config().acceptance().requiresAllAcks())
             append.requireAllAcks();
+        if (append.risksDuplicate())
+            append.connection().markAsNonIdempotent();
         partition.admit(new ClientWrite(partition, append, request, next));
     }
 
@@ -206,10 +208,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         append.countIn(partition.traffic());
-        if (append.risksDuplicate()) {
-            append.connection().markAsNonIdempotent();
+        if (append.risksDuplicate())
             append.resolveDoubtsIn(Objects.requireNonNull(inDoubt.get(on)));
-        }
         int remainingMs = Math.clamp(append.deadlineMs() - clock.monotonicMs(), 0, Integer.MAX_VALUE);
         switch (check(on, partition, append)) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,

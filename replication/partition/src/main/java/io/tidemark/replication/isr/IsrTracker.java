@@ -66,6 +66,8 @@ public final class IsrTracker {
     /** Applies a later partition epoch of the same leader epoch. */
     public void update(PartitionRegistration later) {
         followers.resetJoined(registration.isr(), later.isr(), context.nowMs());
+        later.isr().stream().filter(each -> !registration.isr().contains(each))
+                .forEach(context.slowBrokers()::onJoined);
         registration = later;
         negotiation.superseded();
         lease.isStillStale(later.isr());

@@ -38,6 +38,12 @@ public final class SlowBrokers {
                     brokerId);
     }
 
+    /** A broker that catches up shares its link with that work, so its time begins again with each ISR that it joins. */
+    void onJoined(int brokerId) {
+        delays.computeIfPresent(brokerId,
+                (_, known) -> known.lastMs - known.firstMs > limits.replicaLagTimeMaxMs() ? known : null);
+    }
+
     /** The longer the delays have lasted, the longer their writers may also be waiting for another leader. */
     private long maxGapMs(Delays known) {
         long lagMs = limits.replicaLagTimeMaxMs();

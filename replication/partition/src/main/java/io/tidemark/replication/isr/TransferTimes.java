@@ -35,8 +35,8 @@ final class TransferTimes {
         long slowestMs = responseBytes / MIN_BYTES_PER_MS;
         long usualMs = isSaturated ? SATURATED_STALLS * limits.stallMs()
                 : Math.min(slowestMs, limits.stallMs() - limits.quickLagMs());
-        // Unless the follower is known to be fast, all shards may be sending as much over the slowest link.
-        long sharedMs = Math.min(slowestMs * limits.shards(),
+        // Unless the follower is known to be fast, two lanes of each other shard may be sending as much over the slowest link.
+        long sharedMs = Math.min(slowestMs * (2L * limits.shards() - 1),
                 (long) (SLOWDOWN * follower.speed().expectedMs(responseBytes)));
         long ms = Math.min(limits.quickLagMs() + Math.max(usualMs, sharedMs), limits.replicaLagTimeMaxMs());
         dueMs.merge(follower.brokerId(), nowMs + ms, Math::max);

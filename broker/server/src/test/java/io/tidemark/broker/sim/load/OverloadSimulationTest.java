@@ -66,6 +66,11 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void followerIsNotTakenForSlowBecauseItHasCaughtUp() {
+        new OverloadScenario.CatchUp().accept(41);
+    }
+
+    @Test
     void followersThatRejoinAfterALongOutageStay() {
         Seeds.forEach("overload", 2, 100, new OverloadScenario.LongOutage()::accept);
     }

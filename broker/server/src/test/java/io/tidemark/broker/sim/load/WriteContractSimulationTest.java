@@ -17,8 +17,18 @@ class WriteContractSimulationTest {
     }
 
     @Test
+    void followerStaysWhileAnotherShardFillsItsLinkInTwoLanes() {
+        new ContractScenarios.MixedClients().accept(248);
+    }
+
+    @Test
     void withMinAcksALeadersCrashLosesNothingAcknowledged() {
         Seeds.forEach("overload", 4, 100, new ContractScenarios.LeaderCrash()::accept);
+    }
+
+    @Test
+    void bytesInDoubtAreLimitedWhileTheFirstWriteOfAConnectionWaits() {
+        new ContractScenarios.LeaderCrash().accept(92);
     }
 
     @Test

@@ -158,7 +158,7 @@ public final class TopicSettings {
      * reassignment is adding.
      */
     static int minInsyncReplicas(TopicConfig topic, PartitionImage partition) {
-        int settled = partition.replicas().size() - partition.addingReplicas().size();
-        return Math.max(1, topic.minInsyncReplicas(Math.max(1, settled)));
+        int settled = Math.max(1, partition.replicas().size() - partition.addingReplicas().size());
+        return Math.clamp(topic.minInsyncReplicas(settled), 1, settled);
     }
 }

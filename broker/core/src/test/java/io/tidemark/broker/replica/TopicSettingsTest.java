@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,5 +68,20 @@ class TopicSettingsTest {
         assertThat(logConfig(all).producerIdExpirationMs()).isEqualTo(5_000);
         assertThat(logConfig(all, own).producerIdExpirationMs()).isEqualTo(3_000);
         assertThat(logConfig(all, own).retention().ms()).isEqualTo(4_000);
+    }
+
+    @Test
+    void writesDoNotWaitForReplicasThatAreBeingAdded() {
+        Uuid id = new Uuid(1, 1);
+        ClusterImage image = ClusterImage.EMPTY
+                .replay(List.of(Events.registered(1, 10), Events.unfenced(1, 10),
+                        Events.topic(id, "t"),
+                        Events.config(ConfigResourceType.TOPIC, "t", Map.of("min.insync.replicas", "2")),
+                        Events.created(Events.partition(id, 0, 1).addAllReplicas(List.of(2, 3))
+                                .addAllAddingReplicas(List.of(2, 3)))),
+                        5)
+                .after();
+        assertThat(TopicSettings.minInsyncReplicas(new TopicSettings(NodeConfigs.of(), image).of("t"),
+                Objects.requireNonNull(image.topics().partition(id, 0)))).isEqualTo(1);
     }
 }

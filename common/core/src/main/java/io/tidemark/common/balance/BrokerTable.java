@@ -80,13 +80,6 @@ final class BrokerTable {
 
     /** The least number with which the racks can hold that many replicas, as new partitions are placed. */
     int mostInOneRack(int replicas) {
-        int most = 1;
-        while (most < replicas && roomWith(most) < replicas)
-            most++;
-        return most;
-    }
-
-    private int roomWith(int most) {
-        return Arrays.stream(rackSizes).map(each -> Math.min(each, most)).sum();
+        return RackLimit.of(rackSizes, replicas);
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.placement;
 
 import io.tidemark.common.port.Randomness;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
@@ -61,8 +62,8 @@ final class BrokerOrder {
         return brokers.get(broker).ready();
     }
 
-    int readyCount() {
-        return (int) brokers.stream().filter(UsableBroker::ready).count();
+    int[] rackSizes() {
+        return Arrays.stream(racks).mapToInt(rack -> rack.length).toArray();
     }
 
     int rackCount() {

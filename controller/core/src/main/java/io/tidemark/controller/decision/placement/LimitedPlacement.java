@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.placement;
 
+import io.tidemark.common.balance.RackLimit;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.Randomness;
 import java.util.ArrayList;
@@ -49,8 +50,13 @@ public final class LimitedPlacement {
     }
 
     private boolean isAsSafe(List<UsableBroker> open) {
-        return usedOfReady(open, UsableBroker::id) == usedOfReady(brokers, UsableBroker::id)
+        return rackLimit(open) == rackLimit(brokers)
+                && usedOfReady(open, UsableBroker::id) == usedOfReady(brokers, UsableBroker::id)
                 && usedOfReady(open, UsableBroker::rack) == usedOfReady(brokers, UsableBroker::rack);
+    }
+
+    private int rackLimit(List<UsableBroker> candidates) {
+        return RackLimit.of(RackLimit.sizes(candidates.stream().map(UsableBroker::rack)), replicationFactor);
     }
 
     /** Returns how many different values of a property the replicas of one partition can have on ready brokers. */

@@ -9,11 +9,11 @@
  *
  * <ol>
  *   <li>The replicas of a partition are on different brokers.
- *   <li>A broker that is fenced, in controlled shutdown or leaving gets a replica only where the ready ones are
- *       fewer than the replicas; then every ready one has a replica of each partition.
  *   <li>No rack has more replicas of a partition than necessary: one, where there are as many racks as replicas;
  *       else the least number with which the racks hold all replicas. A small rack's brokers may therefore
- *       have more replicas than others.
+ *       have more replicas than others. Racks whose brokers are all down count too.
+ *   <li>A broker that is fenced, in controlled shutdown or leaving gets a replica only where no ready one can
+ *       take it.
  *   <li>Brokers have equally many replicas of the topic, existing ones included: within one where the
  *       racks allow it.
  *   <li>Brokers are the preferred leader (the first replica) of equally many partitions.

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -29,10 +30,10 @@ class PlacementPropertiesTest {
                 TopicLoad.NONE, seed);
         assertThat(replicas).hasSize(partitions).allMatch(each -> each.size() == replicationFactor);
         assertReadyOnesFirst(candidates, replicas, replicationFactor);
-        int[] limits = rackLimits(candidates, replicationFactor);
+        int limit = rackLimit(candidates, replicationFactor);
         for (BrokerIds each : replicas)
-            assertWithinRacks(candidates, each, limits);
-        assertEven(candidates, replicas, TopicLoad.NONE, limits, replicationFactor);
+            assertWithinRacks(candidates, each, limit);
+        assertEven(candidates, replicas, TopicLoad.NONE, limit);
     }
 
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
@@ -70,13 +71,13 @@ class PlacementPropertiesTest {
             @ForAll @Size(min = 2, max = 5) List<@IntRange(min = 1, max = 12) Integer> steps,
             @ForAll long seed) {
         List<UsableBroker> candidates = candidates(racks, 0);
-        int[] limits = rackLimits(candidates, replicationFactor);
+        int limit = rackLimit(candidates, replicationFactor);
         List<BrokerIds> all = new ArrayList<>();
         for (int step = 0; step < steps.size(); step++) {
             TopicLoad load = TestPlacements.load(all);
             List<BrokerIds> more = TestPlacements.placed(candidates, steps.get(step), replicationFactor, load,
                     seed + step);
-            assertEven(candidates, more, load, limits, replicationFactor);
+            assertEven(candidates, more, load, limit);
             all.addAll(more);
         }
     }
@@ -92,7 +93,10 @@ class PlacementPropertiesTest {
 
     private static void assertReadyOnesFirst(List<UsableBroker> candidates, List<BrokerIds> replicas,
             int replicationFactor) {
-        int ready = (int) candidates.stream().filter(UsableBroker::ready).count();
+        int most = rackLimit(candidates, replicationFactor);
+        int ready = candidates.stream().filter(UsableBroker::ready)
+                .collect(Collectors.groupingBy(UsableBroker::rack)).values().stream()
+                .mapToInt(rack -> Math.min(rack.size(), most)).sum();
         for (BrokerIds each : replicas) {
             long readyOnes = each.stream().limit(Math.min(ready, replicationFactor))
                     .filter(id -> candidates.get(id - 10).ready()).count();
@@ -100,47 +104,41 @@ class PlacementPropertiesTest {
         }
     }
 
-    /** Returns, for each broker, how many replicas of a partition its rack may have, found by trying. */
-    private static int[] rackLimits(List<UsableBroker> candidates, int replicationFactor) {
-        boolean fillUp = candidates.stream().filter(UsableBroker::ready).count() < replicationFactor;
+    /** Returns how many replicas of a partition a rack may have, found by trying. */
+    private static int rackLimit(List<UsableBroker> candidates, int replicationFactor) {
         for (int most = 1;; most++) {
-            Map<String, Integer> limits = new HashMap<>();
-            for (UsableBroker each : candidates) {
-                long here = candidates.stream().filter(one -> one.rack().equals(each.rack())).count();
-                long ready = candidates.stream()
-                        .filter(one -> one.rack().equals(each.rack()) && one.ready()).count();
-                limits.put(each.rack(),
-                        (int) (fillUp ? Math.max(ready, Math.min(here, most)) : Math.min(ready, most)));
-            }
-            if (limits.values().stream().mapToInt(Integer::intValue).sum() >= replicationFactor)
-                return candidates.stream().mapToInt(each -> limits.get(each.rack())).toArray();
+            Map<String, Integer> inRack = new HashMap<>();
+            int room = 0;
+            for (UsableBroker each : candidates)
+                room += inRack.merge(each.rack(), 1, Integer::sum) <= most ? 1 : 0;
+            if (room >= replicationFactor)
+                return most;
         }
     }
 
-    private static void assertWithinRacks(List<UsableBroker> candidates, BrokerIds replicas, int[] limits) {
+    private static void assertWithinRacks(List<UsableBroker> candidates, BrokerIds replicas, int limit) {
         for (int i = 0; i < candidates.size(); i++) {
             String rack = candidates.get(i).rack();
             assertThat(replicas.stream().filter(id -> candidates.get(id - 10).rack().equals(rack)).count())
-                    .isLessThanOrEqualTo(limits[i]);
+                    .isLessThanOrEqualTo(limit);
         }
     }
 
     /** Requires that no broker could take a replica from one that has two more, unless an earlier rule forbids it. */
     private static void assertEven(List<UsableBroker> candidates, List<BrokerIds> replicas, TopicLoad load,
-            int[] limits, int replicationFactor) {
-        boolean fillUp = candidates.stream().filter(UsableBroker::ready).count() < replicationFactor;
+            int limit) {
         int[] now = new int[candidates.size()];
         replicas.forEach(each -> each.stream().forEach(id -> now[id - 10]++));
         for (int few = 0; few < now.length; few++) {
-            if (candidates.get(few).ready() == fillUp || now[few] == replicas.size())
+            if (now[few] == replicas.size())
                 continue;
             String rack = candidates.get(few).rack();
             int inRack = 0;
             for (int i = 0; i < now.length; i++)
                 inRack += candidates.get(i).rack().equals(rack) ? now[i] : 0;
-            boolean rackIsFull = inRack == limits[few] * replicas.size();
+            boolean rackIsFull = inRack == limit * replicas.size();
             for (int many = 0; many < now.length; many++) {
-                boolean mayGive = candidates.get(many).ready() != fillUp && now[many] > 0
+                boolean mayGive = candidates.get(many).ready() == candidates.get(few).ready() && now[many] > 0
                         && (!rackIsFull || candidates.get(many).rack().equals(rack));
                 if (mayGive)
                     assertThat(total(load, many, now) - total(load, few, now))

@@ -125,10 +125,24 @@ class PlacementTest {
                 .allSatisfy((broker, count) -> assertThat(count).isEqualTo(6));
     }
 
-    /** One rack less is better than a replica that is not in sync. */
     @Test
-    void aFencedBrokerInAnotherRackIsLeftOutToo() {
+    void aRackThatIsAwayGetsTheLastReplicaOfEachPartition() {
+        List<UsableBroker> candidates = with(with(inRacks(2, 2, 2), 4, false), 5, false);
+        List<BrokerIds> replicas = placed(candidates, 24, 3);
+        assertThat(replicas).allSatisfy(each -> assertThat(each.get(2)).isBetween(4, 5));
+        assertThat(replicaCounts(replicas).values()).containsOnly(12);
+    }
+
+    @Test
+    void aFullRackThatIsAwayIsNotLeftOut() {
         List<UsableBroker> candidates = with(inRacks(2, 2, 1), 4, false);
+        assertThat(new LimitedPlacement(candidates, 3, id -> id == 4 ? 5 : 100).place(10, TopicLoad.NONE,
+                new SeededRandomness(SEED))).isEmpty();
+    }
+
+    @Test
+    void aRackThatIsAwayGetsNothingWhileOtherRacksAreEnough() {
+        List<UsableBroker> candidates = with(inRacks(2, 1, 1, 1), 4, false);
         assertThat(replicaCounts(placed(candidates, 10, 3))).doesNotContainKey(4);
     }
 

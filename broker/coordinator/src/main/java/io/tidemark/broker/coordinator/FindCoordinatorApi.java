@@ -8,6 +8,7 @@ import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.Listener;
@@ -95,7 +96,10 @@ public final class FindCoordinatorApi
         TopicImage topic = view.image().topics().topic(name);
         if (topic == null) {
             creator.createMissing(name, request);
-            return notFound(key, Errors.COORDINATOR_NOT_AVAILABLE, "");
+            return notFound(key, Errors.COORDINATOR_NOT_AVAILABLE, creator.shortage(name)
+                    .map(why -> "Topic " + name + " cannot be created. " + why + " "
+                            + InternalTopics.remedy(name))
+                    .orElse(""));
         }
         int partition = CoordinatorRuntime.partitionOf(key, topic.partitions().size());
         PartitionImage known = topic.partitions().get(partition);

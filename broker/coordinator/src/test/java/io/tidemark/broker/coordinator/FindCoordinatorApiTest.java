@@ -8,12 +8,16 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.port.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -85,5 +89,28 @@ class FindCoordinatorApiTest {
         for (int version = 0; version < 6; version++)
             assertThat(find(version, KEY)).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(created).isEmpty();
+    }
+
+    @Test
+    void factorOfThisBrokerIsRequestedAndAShortageIsExplainedUntilBrokersChange() {
+        String name = Topic.GROUP_METADATA_TOPIC_NAME;
+        TopicCreator creator = new TopicCreator((_, _, body, _, _, callback) -> {
+            CreateTopicsResponseData refusal = new CreateTopicsResponseData();
+            refusal.topics().add(new CreatableTopicResult().setName(name)
+                    .setErrorCode(Errors.INVALID_REPLICATION_FACTOR.code()).setErrorMessage(
+                            "Needs " + ((CreateTopicsRequestData) body).topics().find(name)
+                                    .replicationFactor()));
+            callback.accept(new Outcome.Answered<>(refusal));
+        });
+        creator.defineInternal(name, NodeConfigs.of("offsets.topic.replication.factor=3"), Map.of());
+        DirectRequests refused = new DirectRequests();
+        refused.add(new FindCoordinatorApi(images, creator));
+        List<String> messages = new ArrayList<>();
+        refused.serve((short) 2, new FindCoordinatorRequestData().setKey("crew"),
+                response -> messages.add(((FindCoordinatorResponseData) response).errorMessage()));
+        assertThat(messages.getFirst()).contains("Needs 3", "lower offsets.topic.replication.factor");
+
+        creator.onDelta(ClusterImage.EMPTY.replay(List.of(Events.registered(2, 20)), 1));
+        assertThat(creator.shortage(name)).isEmpty();
     }
 }

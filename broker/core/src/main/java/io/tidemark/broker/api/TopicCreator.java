@@ -1,9 +1,13 @@
 package io.tidemark.broker.api;
 
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.config.InternalTopics;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.port.Outcome;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,15 +60,27 @@ public final class TopicCreator {
             return isAnswered && !exists() && !(error.exception() instanceof RetriableException);
         }
 
+        private boolean isShortage() {
+            return error == Errors.INVALID_REPLICATION_FACTOR && InternalTopics.NAMES.contains(topic);
+        }
+
         /** Describes a failure. */
         public String problem() {
-            return "Failed to create topic " + topic + ": " + error + (reason == null ? "" : ": " + reason);
+            return "Failed to create topic " + topic + ": " + error + (reason == null ? "" : ": " + reason)
+                    + (isShortage() ? " " + InternalTopics.remedy(topic) : "");
         }
     }
 
+    private record Definition(short replicas, Map<String, String> configs) {
+        static final Definition DEFAULTS = new Definition(DEFAULT, Map.of());
+    }
+
     private final Forwarding forwarding;
-    private final Map<String, Map<String, String>> internalConfigs = new ConcurrentHashMap<>();
+    private final Map<String, Definition> internal = new ConcurrentHashMap<>();
     private final Set<String> pending = ConcurrentHashMap.newKeySet();
+
+    /** Why the brokers did not suffice, by internal topic. Replaced to clear it, which discards late results too. */
+    private volatile Map<String, String> shortages = new ConcurrentHashMap<>();
 
     public TopicCreator(Forwarding forwarding) {
         this.forwarding = forwarding;
@@ -80,9 +96,25 @@ public final class TopicCreator {
         return topic;
     }
 
-    /** Sets the configs that a coordinator's topic is created with. Called before the broker serves. */
-    public void defineInternal(String name, Map<String, String> configs) {
-        internalConfigs.put(name, Map.copyOf(configs));
+    /**
+     * Sets what an internal topic is created with. Called before the broker serves.
+     *
+     * @param node if it sets no replication factor for the topic, the active controller chooses one
+     */
+    public void defineInternal(String name, NodeConfig node, Map<String, String> configs) {
+        internal.put(name, new Definition((short) InternalTopics.configuredFactor(name, node).orElse(DEFAULT),
+                Map.copyOf(configs)));
+    }
+
+    /** Returns why there were too few brokers for an internal topic, if an attempt has failed for that reason. */
+    public Optional<String> shortage(String name) {
+        return Optional.ofNullable(shortages.get(name));
+    }
+
+    /** Forgets the shortages if brokers, cordons or the active controller may have changed. */
+    public void onDelta(ClusterDelta delta) {
+        if (!delta.brokers().isEmpty() || !delta.configs().isEmpty() || delta.quorumChanged())
+            shortages = new ConcurrentHashMap<>();
     }
 
     /**
@@ -93,10 +125,11 @@ public final class TopicCreator {
     public void createMissing(String name, @Nullable ApiRequest<?> client) {
         if ((client != null && pending.size() >= MAX_PENDING) || !pending.add(name))
             return;
-        create(List.of(topic(name, DEFAULT, DEFAULT, internalConfigs.getOrDefault(name, Map.of()))), client,
+        Definition definition = internal.getOrDefault(name, Definition.DEFAULTS);
+        create(List.of(topic(name, DEFAULT, definition.replicas(), definition.configs())), client,
                 result -> {
                     pending.remove(name);
-                    if (!result.exists())
+                    if (!result.exists() && !result.isShortage())
                         LOG.warn("{}", result.problem());
                 });
     }
@@ -111,7 +144,13 @@ public final class TopicCreator {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
         request.topics().addAll(topics);
         short version = ApiKeys.CREATE_TOPICS.latestVersion();
-        Consumer<Outcome<ApiMessage>> callback = outcome -> results(topics, outcome).forEach(done);
+        Map<String, String> known = shortages;
+        Consumer<Outcome<ApiMessage>> callback = outcome -> results(topics, outcome).forEach(result -> {
+            // Clients retry many times a second, so only the first refusal is logged.
+            if (result.isShortage() && known.put(result.topic(), String.valueOf(result.reason())) == null)
+                LOG.warn("{}", result.problem());
+            done.accept(result);
+        });
         // All clients need the coordinators' topics, so these do not count towards the quota of the first one.
         if (client == null || topics.stream().allMatch(each -> Topic.isInternal(each.name())))
             forwarding.forward(ApiKeys.CREATE_TOPICS, version, request,

@@ -2,6 +2,8 @@ package io.tidemark.broker.balance;
 
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.common.config.InternalTopics;
+import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -17,6 +19,7 @@ import io.tidemark.controller.client.BalanceParticipant;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.throttle.BalanceThrottle;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -39,6 +42,7 @@ public final class LoadReporter implements BalanceParticipant {
     private final Shard shard;
     private final Clock clock;
     private final int brokerId;
+    private final List<String> defaultFactorTopics;
     private final Supplier<ClusterImage> image;
     private final BalanceThrottle limit;
     private final Executor io;
@@ -59,11 +63,13 @@ public final class LoadReporter implements BalanceParticipant {
      * @param io threads that may block
      * @param scan returns the loads of the replicas since so many milliseconds ago, on an I/O thread
      */
-    LoadReporter(Shard shard, Clock clock, int brokerId, Supplier<ClusterImage> image, BalanceThrottle limit,
+    LoadReporter(Shard shard, Clock clock, NodeConfig config, Supplier<ClusterImage> image,
+            BalanceThrottle limit,
             Executor io, ShardDelays delays, LongFunction<Optional<ReplicaLoads>> scan) {
         this.shard = shard;
         this.clock = clock;
-        this.brokerId = brokerId;
+        brokerId = config.nodeId();
+        defaultFactorTopics = InternalTopics.withDefaultFactor(config);
         this.image = image;
         this.limit = limit;
         this.io = io;
@@ -78,15 +84,15 @@ public final class LoadReporter implements BalanceParticipant {
      * @param shard the one that applies the metadata
      * @param io threads that may block
      */
-    public static LoadReporter of(Shard shard, Clock clock, int brokerId, MetadataCache images,
+    public static LoadReporter of(Shard shard, Clock clock, NodeConfig config, MetadataCache images,
             ReplicaHost host, Executor io, LogStore store, Disk disk) {
-        return new LoadReporter(shard, clock, brokerId, images, host.balanceThrottle(), io,
+        return new LoadReporter(shard, clock, config, images, host.balanceThrottle(), io,
                 new ShardDelays(shard, clock,
                         host.shards().stream()
                                 .map(each -> new ShardDelays.Measured(each.shard(),
                                         () -> each.traffic().isrShrinks()))
                                 .toList()),
-                new ReplicaLoadScan(brokerId, host, store, disk)::read);
+                new ReplicaLoadScan(config.nodeId(), host, store, disk)::read);
     }
 
     @Override
@@ -96,7 +102,7 @@ public final class LoadReporter implements BalanceParticipant {
             return null;
         LoadReport.Builder report = LoadReport.newBuilder().setShardDelayNanos(delays.medianNanos())
                 .setIsrShrinks(delays.isrShrinks()).setCopiedBytes(limit.copiedBytes())
-                .addAllCopies(directive.getCopiesList());
+                .addAllCopies(directive.getCopiesList()).addAllDefaultFactorTopics(defaultFactorTopics);
         if (replicas != null)
             report.setReplicas(replicas);
         return report.build();

@@ -2,6 +2,7 @@ package io.tidemark.broker.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -40,7 +41,8 @@ class LoadReporterTest {
     private ClusterImage image = ClusterImage.EMPTY.replay(Events.registered(1, 10))
             .replay(Events.unfenced(1, 10)).replay(Events.topic(TOPIC, "orders"))
             .replay(Events.created(Events.partition(TOPIC, 0, 1)));
-    private final LoadReporter reporter = new LoadReporter(shard, scheduler.clock(), SELF, () -> image, limit,
+    private final LoadReporter reporter = new LoadReporter(shard, scheduler.clock(),
+            NodeConfigs.of("node.id=" + SELF, "offsets.topic.replication.factor=1"), () -> image, limit,
             task -> shard.schedule(SCAN_MS, task), new ShardDelays(shard, scheduler.clock(), List.of()),
             windowMs -> {
                 scans.add(windowMs);
@@ -137,5 +139,12 @@ class LoadReporterTest {
         assertThat(isLimited()).isFalse();
         assertThat(report()).isNull();
         assertThat(reporter.status()).isEmpty();
+    }
+
+    @Test
+    void reportNamesTheInternalTopicsWhoseFactorIsNotSet() {
+        tell(copyTo(SELF));
+        assertThat(Objects.requireNonNull(reporter.report()).getDefaultFactorTopicsList())
+                .containsExactly("__share_group_state", "__transaction_state");
     }
 }

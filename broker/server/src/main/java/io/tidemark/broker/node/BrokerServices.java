@@ -31,6 +31,7 @@ import io.tidemark.broker.share.api.ShareService;
 import io.tidemark.broker.status.BackpressureService;
 import io.tidemark.broker.status.ClientsService;
 import io.tidemark.broker.status.HostedLogService;
+import io.tidemark.broker.status.InternalTopicService;
 import io.tidemark.broker.status.MetadataHistory;
 import io.tidemark.broker.status.ThrottleStatus;
 import io.tidemark.broker.status.TrafficHistory;
@@ -101,7 +102,7 @@ final class BrokerServices {
                                 transactions.interrupted()),
                         mirrors, context.environment().disk(), faults, heapBytes),
                 new HostedLogService(replicas.host(), context.images()),
-                new BackpressureService(replicas.host()),
+                new BackpressureService(replicas.host()), new InternalTopicService(broker),
                 new UnprotectedTopics(replicas.host(), context.images(), broker.clock()),
                 new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),
                 new ClientsService(broker, network, faults),

@@ -104,7 +104,7 @@ final class ReplicaService implements BrokerService {
         cordon = new BrokerCordon(context.config(), context.store());
         readings = new ReplicaReadings(host, context.images());
         loadReporter = LoadReporter.of(context.metadataShard(), context.environment().clock(),
-                context.config().nodeId(), context.images(), host, context.io(), context.store(),
+                context.config(), context.images(), host, context.io(), context.store(),
                 context.environment().disk());
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.common.balance;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * Plans where replicas are to be. The goals of {@link #plan}, in this order:
@@ -57,5 +58,13 @@ public final class BalancePlanner {
         if (replacement.isEmpty())
             even.moveLeaders(partition -> isEven || draft.isChanged(partition));
         return new BalancePlan(draft.moves(), before, draft.shares(), obstacles);
+    }
+
+    /** Plans further replicas for those partitions of some topics that have fewer than a factor. Nothing else changes. */
+    public static BalancePlan raise(BalanceInput input, Set<String> topics, int factor) {
+        BalanceDraft draft = new BalanceDraft(input);
+        List<BrokerShare> before = draft.shares();
+        new RequiredMoves(draft, new TopicShares(draft)).raise(topics, factor);
+        return new BalancePlan(draft.moves(), before, draft.shares(), List.of());
     }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -40,7 +41,9 @@ final class RequiredMoves {
                 if (brokers.isDrained(from))
                     leave(partition, from, replacement);
             }
-            for (int i = current; i < factor; i++) grow(partition);
+            if (!grow(partition, factor))
+                throw new IllegalArgumentException(
+                        "No broker can hold another replica of " + draft.partition(partition));
         }
         return obstacles;
     }
@@ -57,13 +60,24 @@ final class RequiredMoves {
         shares.add(partition, from, -1);
     }
 
-    private void grow(int partition) {
-        int to = receiver(partition, NONE);
-        if (to == NONE)
-            throw new IllegalArgumentException(
-                    "No broker can hold another replica of " + draft.partition(partition));
-        draft.add(partition, to);
-        shares.add(partition, to, 1);
+    /** Adds replicas to the movable partitions of some topics, as far as brokers have room. */
+    void raise(Set<String> topics, int factor) {
+        for (int partition = draft.size() - 1; partition >= 0; partition--) {
+            if (draft.partition(partition).isMovable() && topics.contains(draft.partition(partition).topic()))
+                grow(partition, factor);
+        }
+    }
+
+    /** Adds replicas up to a factor; returns false if no broker can hold the next one. */
+    private boolean grow(int partition, int factor) {
+        while (draft.replicas(partition).length < factor) {
+            int to = receiver(partition, NONE);
+            if (to == NONE)
+                return false;
+            draft.add(partition, to);
+            shares.add(partition, to, 1);
+        }
+        return true;
     }
 
     private void leave(int partition, int from, int replacement) {

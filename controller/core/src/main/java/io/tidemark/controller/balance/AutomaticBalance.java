@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the steps of a {@link BalanceJob} while this node is the active controller and the balance is switched on, or has
- * moves to finish. Confined to the controller's shard, except for the steps.
+ * moves to finish or factors to raise. Confined to the controller's shard, except for the steps.
  */
 public final class AutomaticBalance implements ControllerActivationListener, BalanceExchange, MetricSource {
     /** The pause after a step that failed, in milliseconds. */
@@ -50,7 +50,7 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
     private boolean isStepping;
     private int pendingCommands;
 
-    /** Whether configs have changed since that step was begun. */
+    /** Whether configs or brokers have changed since that step was begun. */
     private boolean isOutdated;
 
     /** When this controller became active. */
@@ -74,7 +74,7 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
     @Override
     public void onActive(int epoch, ClusterImage image) {
         activatedNanos = clock.monotonicNanos();
-        if (BalanceSettings.of(config, image).isEnabled())
+        if (hasWork(image, true))
             begin();
     }
 
@@ -86,13 +86,24 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
 
     /** Called for each change of the committed metadata. */
     public void onCommitted(ClusterDelta delta) {
-        if (delta.configs().isEmpty() || !controller.isActive())
+        boolean hasOtherBrokers = !delta.brokers().isEmpty();
+        if ((delta.configs().isEmpty() && !hasOtherBrokers) || !controller.isActive())
             return;
-        if (job == null && BalanceSettings.of(config, delta.after()).isEnabled())
+        if (job == null && hasWork(delta.after(), hasOtherBrokers))
             begin();
         else if (job != null)
             scheduleStep(0);
         isOutdated = isStepping;
+    }
+
+    private boolean hasWork(ClusterImage image, boolean mayRaise) {
+        Observation now = observe(image);
+        return now.settings().isEnabled() || (mayRaise && !FactorRaise.candidates(now).isEmpty());
+    }
+
+    private Observation observe(ClusterImage image) {
+        return new Observation(clock.monotonicNanos(), image, loads, BalanceSettings.of(config, image),
+                CordonedBrokers.of(image, config, controller.capacities()).ids());
     }
 
     private void begin() {
@@ -158,9 +169,7 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
             return;
         ClusterImage image = controller.committed();
         loads.keySet().removeIf(each -> image.brokers().broker(each) == null);
-        Observation now = new Observation(clock.monotonicNanos(), image, loads,
-                BalanceSettings.of(config, image),
-                CordonedBrokers.of(image, config, controller.capacities()).ids());
+        Observation now = observe(image);
         isStepping = true;
         isOutdated = false;
         try {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The automatic balance of one active controller: see the package for its phases. It starts nothing while somebody else
  * reassigns partitions, and gives a plan up when somebody cancels one of its moves. Switched off, it waits for the moves
- * under way. One thread at a time calls it.
+ * under way, and starts only those of a {@link FactorRaise}. One thread at a time calls it.
  */
 final class BalanceJob {
     /** For how long a new active controller takes over moves that brokers report. */
@@ -41,6 +41,7 @@ final class BalanceJob {
     private final long activatedNanos;
     private final MovesUnderWay underWay = new MovesUnderWay();
     private final AbsentBrokers absent = new AbsentBrokers();
+    private final FactorRaise raise = new FactorRaise();
     private @Nullable BalancePace pace;
     private Phase phase;
     private @Nullable BalanceSettings lastSettings;
@@ -64,6 +65,7 @@ final class BalanceJob {
         Ended<Move> ended = underWay.observe(now);
         ended.done().forEach(each -> LOG.debug("Automatic balance: moved {}", each));
         onSwitch(now);
+        raise.observe(now);
         List<Move> starts = advance(now, ended);
         if (pace != null && !underWay.isEmpty())
             pace.observe(now);
@@ -75,7 +77,11 @@ final class BalanceJob {
         return new BalanceStep(starts, impossible.stream().map(Move::partition).toList(),
                 withoutPreferredLeader(ended.done(), now), directive(),
                 phase instanceof Phase.Looking(long since) ? OptionalLong.of(since) : OptionalLong.empty(),
-                !now.settings().isEnabled() && underWay.isEmpty() && !isAdopting(now), nextMs(now));
+                isFinished(now), nextMs(now));
+    }
+
+    private boolean isFinished(Observation now) {
+        return !now.settings().isEnabled() && !raise.isPending() && underWay.isEmpty() && !isAdopting(now);
     }
 
     private boolean isAdopting(Observation now) {
@@ -113,7 +119,9 @@ final class BalanceJob {
     // ---- resting
 
     private List<Move> rest(Observation now, long untilNanos) {
-        if (!now.settings().isEnabled() || !underWay.isEmpty() || now.nowNanos() - untilNanos < 0)
+        boolean isDue = (now.settings().isEnabled() && now.nowNanos() - untilNanos >= 0)
+                || (raise.isDue(now) && !isAdopting(now));
+        if (!isDue || !underWay.isEmpty())
             return List.of();
         int others = ofOthers(now);
         List<Integer> expected = absent.expected(now);
@@ -152,7 +160,8 @@ final class BalanceJob {
     // ---- looking
 
     private List<Move> look(Observation now, long sinceNanos) {
-        if (!now.settings().isEnabled() || ofOthers(now) > 0 || !absent.expected(now).isEmpty()) {
+        boolean isWanted = now.settings().isEnabled() || raise.isDue(now);
+        if (!isWanted || ofOthers(now) > 0 || !absent.expected(now).isEmpty()) {
             phase = new Phase.Resting(now.nowNanos());
             return List.of();
         }
@@ -161,10 +170,21 @@ final class BalanceJob {
             return load == null || !load.hasReplicasSince(sinceNanos);
         }).toList();
         if (missing.isEmpty())
-            return plan(now);
+            return raise.isDue(now) ? planRaise(now) : plan(now);
         if (now.nowNanos() - sinceNanos > REPORT_NANOS)
             obstacle("waiting for brokers " + missing
                     + ", which do not report their load; older releases cannot", "" + missing);
+        return List.of();
+    }
+
+    private List<Move> planRaise(Observation now) {
+        BalancePlan raised = raise.plan(now);
+        if (!raised.moves().isEmpty())
+            return begin(now, raised, true);
+        if (raise.isPending())
+            obstacle("cannot add replicas to internal topics: they have no leader, or no broker has room",
+                    "raise");
+        phase = new Phase.Resting(now.nowNanos());
         return List.of();
     }
 
@@ -179,12 +199,16 @@ final class BalanceJob {
             phase = new Phase.Resting(now.nowNanos() + now.settings().intervalNanos());
             return List.of();
         }
-        underWay.plan(balanced.moves(), now.image());
+        return begin(now, balanced, false);
+    }
+
+    private List<Move> begin(Observation now, BalancePlan plan, boolean isRaise) {
+        underWay.plan(plan.moves(), now.image());
         moved = 0;
         LOG.info("Automatic balance: moving {} partitions, {} to copy; the first one {}", underWay.waiting(),
-                megabytes(balanced.bytesToCopy()), balanced.moves().getFirst().reason().text());
+                megabytes(plan.bytesToCopy()), plan.moves().getFirst().reason().text());
         pace = new BalancePace(now);
-        phase = new Phase.Moving(now.nowNanos(), underWay.waiting());
+        phase = new Phase.Moving(now.nowNanos(), underWay.waiting(), isRaise);
         return start(now);
     }
 
@@ -199,7 +223,7 @@ final class BalanceJob {
         if (!ended.replaced().isEmpty())
             giveUp("a manual reassignment has cancelled or replaced the move of "
                     + ended.replaced().getFirst() + ", or a broker has no room for it");
-        else if (!now.settings().isEnabled())
+        else if (!now.settings().isEnabled() && !plan.isRaise())
             giveUp("it is disabled");
         else if (underWay.waiting() > 0 && ofOthers(now) > 0)
             giveUp("a manual reassignment is in progress");
@@ -208,7 +232,7 @@ final class BalanceJob {
             LOG.info("Automatic balance: moved {} of {} partitions in {} s", moved, plan.planned(),
                     TimeUnit.NANOSECONDS.toSeconds(now.nowNanos() - plan.sinceNanos()));
             status = "has moved " + moved + " partitions";
-            phase = new Phase.Resting(now.nowNanos() + now.settings().intervalNanos());
+            phase = new Phase.Resting(now.nowNanos() + (plan.isRaise() ? 0 : now.settings().intervalNanos()));
         }
         return starts;
     }
@@ -252,7 +276,8 @@ final class BalanceJob {
     private long nextMs(Observation now) {
         if (!(phase instanceof Phase.Resting(long until)) || !underWay.isEmpty() || isAdopting(now))
             return STEP_MS;
-        return Math.max(WAIT_MS, TimeUnit.NANOSECONDS.toMillis(until - now.nowNanos()));
+        return raise.isPending() ? WAIT_MS
+                : Math.max(WAIT_MS, TimeUnit.NANOSECONDS.toMillis(until - now.nowNanos()));
     }
 
     /** What the automatic balance is doing. */
@@ -264,6 +289,6 @@ final class BalanceJob {
         record Looking(long sinceNanos) implements Phase {}
 
         /** It carries out a plan of so many moves. */
-        record Moving(long sinceNanos, int planned) implements Phase {}
+        record Moving(long sinceNanos, int planned, boolean isRaise) implements Phase {}
     }
 }

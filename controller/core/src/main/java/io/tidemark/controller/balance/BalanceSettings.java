@@ -1,11 +1,13 @@
 package io.tidemark.controller.balance;
 
 import io.tidemark.common.config.DynamicBrokerConfig;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.BalanceKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.QuorumRecovery;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -17,10 +19,13 @@ import java.util.stream.Collectors;
  * @param intervalNanos how often to look at the shares of the brokers
  * @param maxBytesPerSecond how much each broker receives at most
  * @param drained the brokers that are to hold nothing
+ * @param raisable the internal topics to which this controller may add replicas, also while the balance is off
  */
-record BalanceSettings(boolean isEnabled, long intervalNanos, long maxBytesPerSecond, Set<Integer> drained) {
+record BalanceSettings(boolean isEnabled, long intervalNanos, long maxBytesPerSecond, Set<Integer> drained,
+        List<String> raisable) {
     BalanceSettings {
         drained = Set.copyOf(drained);
+        raisable = List.copyOf(raisable);
     }
 
     /** Reads what was set at run time, or else in the file of the active controller. */
@@ -34,6 +39,7 @@ record BalanceSettings(boolean isEnabled, long intervalNanos, long maxBytesPerSe
                         config.currentValue(BalanceKeys.REPLICA_IMBALANCE_CHECK_INTERVAL_SECONDS)),
                 config.currentValue(BalanceKeys.REPLICA_REBALANCE_MAX_BYTES_PER_SECOND),
                 config.currentValue(BalanceKeys.REPLICA_REBALANCE_DRAINED_BROKERS).stream()
-                        .map(Integer::valueOf).collect(Collectors.toSet()));
+                        .map(Integer::valueOf).collect(Collectors.toSet()),
+                QuorumRecovery.isUnconfirmed(image) ? List.of() : InternalTopics.withDefaultFactor(file));
     }
 }

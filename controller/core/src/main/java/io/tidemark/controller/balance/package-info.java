@@ -1,6 +1,7 @@
 /**
  * The automatic balance: the active controller moves replicas until all brokers have even shares, as an operator does
- * with {@code tidemark balance}.
+ * with {@code tidemark balance}. Even while it is off, it adds the replicas that internal topics lack because they were
+ * created in a smaller cluster.
  *
  * <pre>
  *   brokers --LoadReport--&gt; {@link io.tidemark.controller.balance.AutomaticBalance} --Observation--&gt; {@link io.tidemark.controller.balance.BalanceJob}

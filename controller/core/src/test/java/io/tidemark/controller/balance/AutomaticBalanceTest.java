@@ -2,6 +2,8 @@ package io.tidemark.controller.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.InternalTopics;
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -23,6 +25,8 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The balance on an active controller, with brokers that ask it every second. */
 class AutomaticBalanceTest {
@@ -30,6 +34,7 @@ class AutomaticBalanceTest {
     private static final int PARTITIONS = 30;
     private static final long PLANNING_MS = 20;
     private static final Uuid TOPIC = new Uuid(8, 15);
+    private static final Uuid INTERNAL = new Uuid(8, 16);
 
     private final ControllerFixture controllers = new ControllerFixture();
     private final AutomaticBalance balance = new AutomaticBalance(controllers.shard,
@@ -39,6 +44,9 @@ class AutomaticBalanceTest {
     /** What each broker was told last. */
     private final @Nullable BalanceDirective[] told = new BalanceDirective[BROKERS];
     private int term;
+
+    /** The internal topics for which the last broker sets no factor; the others set none at all. */
+    private List<String> defaultsOfLast = InternalTopics.NAMES;
 
     @BeforeEach
     void lastBrokerIsEmpty() {
@@ -117,7 +125,8 @@ class AutomaticBalanceTest {
     private void exchange(int id) {
         BalanceDirective last = told[id];
         if (last != null) {
-            LoadReport.Builder report = LoadReport.newBuilder().addAllCopies(last.getCopiesList());
+            LoadReport.Builder report = LoadReport.newBuilder().addAllCopies(last.getCopiesList())
+                    .addAllDefaultFactorTopics(id == BROKERS - 1 ? defaultsOfLast : InternalTopics.NAMES);
             if (last.getWantsReplicas())
                 report.setReplicas(ReplicaLoads.newBuilder().setWindowMs(1_000));
             balance.onReport(id, report.build());
@@ -228,5 +237,86 @@ class AutomaticBalanceTest {
         long proposed = controllers.quorum.log().size();
         controllers.runForMs(60_000);
         assertThat(controllers.quorum.log()).hasSize((int) proposed);
+    }
+
+    private void createWithOneReplica(String topic) {
+        write(List.of(Events.topic(INTERNAL, topic), Events.created(Events.partition(INTERNAL, 0, 0))));
+    }
+
+    private void lastBrokerJoins() {
+        int id = BROKERS - 1;
+        write(List.of(Events.fenced(id, 10 + id)));
+        runForSeconds(1);
+        write(List.of(Events.unfenced(id, 10 + id)));
+        runForSeconds(5);
+    }
+
+    private int internalReplicas() {
+        return Objects.requireNonNull(controllers.committed().topics().partition(INTERNAL, 0)).replicas()
+                .size();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"__consumer_offsets", "__transaction_state", "__share_group_state", "_schemas"})
+    void defaultFactorIsRaisedWithinALimitWhenABrokerJoins(String topic) {
+        createWithOneReplica(topic);
+        lastBrokerJoins();
+        assertThat(internalReplicas()).isEqualTo(3);
+        assertThat(copies()).containsExactly(0);
+        assertThat(told(0).getCopyBytesPerSecond()).isPositive();
+        assertThat(reassigning()).as("the balance is off").isEmpty();
+    }
+
+    @Test
+    void nextActiveControllerRaisesWhatIsLeft() {
+        createWithOneReplica("__consumer_offsets");
+        lead();
+        runForSeconds(15);
+        assertThat(internalReplicas()).isEqualTo(3);
+    }
+
+    @Test
+    void factorThatOneBrokerSetsIsNotRaised() {
+        defaultsOfLast = List.of("__transaction_state");
+        createWithOneReplica("__consumer_offsets");
+        lastBrokerJoins();
+        runForSeconds(5);
+        assertThat(internalReplicas()).isEqualTo(1);
+        assertThat(told).containsOnlyNulls();
+    }
+
+    @Test
+    void factorThatTheControllerSetsIsNotRaised() {
+        assertThat(BalanceSettings
+                .of(NodeConfigs.of("offsets.topic.replication.factor=1"), controllers.committed())
+                .raisable()).containsExactly("__share_group_state", "__transaction_state");
+    }
+
+    @Test
+    void factorThatAnOperatorLowersStaysWhileTheBrokersDo() {
+        createWithOneReplica("__consumer_offsets");
+        enable(false);
+        runForSeconds(400);
+        assertThat(internalReplicas()).isEqualTo(1);
+    }
+
+    @Test
+    void cordonedBrokersGetNoReplicasOfInternalTopics() {
+        for (String id : List.of("1", "2"))
+            write(List.of(Events.config(ConfigResourceType.BROKER, id, Map.of("cordoned.log.dirs", "*"))));
+        createWithOneReplica("__consumer_offsets");
+        lastBrokerJoins();
+        assertThat(internalReplicas()).isEqualTo(2);
+    }
+
+    @Test
+    void raiseDoesNotWaitForTheNextCheckOfTheBalance() {
+        enable(true);
+        runForSeconds(5);
+        cancelAll();
+        runForSeconds(5);
+        createWithOneReplica("__consumer_offsets");
+        lastBrokerJoins();
+        assertThat(internalReplicas()).isEqualTo(3);
     }
 }

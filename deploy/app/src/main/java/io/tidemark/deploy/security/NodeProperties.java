@@ -37,10 +37,7 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
         return nodeCount >= REPLICAS ? """
                 default.replication.factor=3
                 min.insync.replicas=2""" : """
-                default.replication.factor=1
-                offsets.topic.replication.factor=1
-                transaction.state.log.replication.factor=1
-                transaction.state.log.min.isr=1""";
+                default.replication.factor=1""";
     }
 
     private String listeners(PlannedNode node, boolean isController) {

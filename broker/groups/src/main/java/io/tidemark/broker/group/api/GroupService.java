@@ -45,7 +45,7 @@ public final class GroupService implements BrokerService {
         this.context = context;
         this.shareStates = shareStates;
         this.verifier = verifier;
-        context.topics().defineInternal(Topic.GROUP_METADATA_TOPIC_NAME,
+        context.topics().defineInternal(Topic.GROUP_METADATA_TOPIC_NAME, context.config(),
                 new CoordinatorTopic(context.config(), GroupKeys.OFFSETS_TOPIC_SEGMENT_BYTES).configs());
         groups = new GroupCoordinators(context.config(), context.replicas(), context.images(),
                 context.clock(),

@@ -3,7 +3,7 @@ package io.tidemark.broker.registry.store;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
-import io.tidemark.common.config.key.InternalTopicKeys;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -47,11 +47,6 @@ final class SchemaTopic {
     @Nullable
     TopicImage image() {
         return context.images().get().topics().topic(NAME);
-    }
-
-    int wantedReplicas() {
-        return Math.clamp(context.images().get().brokers().all().size(), 1,
-                context.config().get(InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
     }
 
     /** Returns its leader according to this broker's metadata; null without the topic. */
@@ -120,10 +115,11 @@ final class SchemaTopic {
 
     /** Gives the topic its configs also if a producer's first record creates it. */
     void defineForAutoCreation() {
-        context.topics().defineInternal(NAME, CONFIGS);
+        context.topics().defineInternal(NAME, context.config(), CONFIGS);
     }
 
     private CreatableTopic definition() {
-        return TopicCreator.topic(NAME, 1, (short) wantedReplicas(), CONFIGS);
+        int replicas = InternalTopics.configuredFactor(NAME, context.config()).orElse(TopicCreator.DEFAULT);
+        return TopicCreator.topic(NAME, 1, (short) replicas, CONFIGS);
     }
 }

@@ -25,10 +25,6 @@ public final class StoreProblems {
     private static final RegistryProblem FORBIDDEN = problem("A broker may not read the topic _schemas.",
             "Its schema registry gets no new schemas, and accepts no changes.",
             "Allow the brokers Read and Write on the topic.", true);
-    private static final RegistryProblem FEW_REPLICAS = problem(
-            "The topic _schemas has fewer replicas than offsets.topic.replication.factor.",
-            "Records may outlast the schemas that are needed to read them.",
-            "Add replicas with 'tidemark reassign'.", false);
     private static final RegistryProblem INVALID_RECORDS = problem(
             "The topic _schemas has records that are malformed, or that give an id to a second schema.",
             "Schemas may be missing, or records may be read with the wrong one.",
@@ -51,8 +47,6 @@ public final class StoreProblems {
             problems.add(PARTITIONS);
         if (log.readError() == Errors.TOPIC_AUTHORIZATION_FAILED)
             problems.add(FORBIDDEN);
-        if (image.partitions().get(0).replicas().size() < topic.wantedReplicas())
-            problems.add(FEW_REPLICAS);
         if (store.invalidRecords() > 0)
             problems.add(INVALID_RECORDS);
         return problems;

@@ -41,7 +41,7 @@ public final class ShareService implements BrokerService {
         this.context = context;
         NodeConfig config = context.config();
         // Not compacted: the coordinators delete obsolete records themselves.
-        context.topics().defineInternal(Topic.SHARE_GROUP_STATE_TOPIC_NAME,
+        context.topics().defineInternal(Topic.SHARE_GROUP_STATE_TOPIC_NAME, context.config(),
                 new CoordinatorTopic(config, ShareCoordinatorKeys.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES)
                         .withMinIsr(InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)
                         .with(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE)

@@ -36,7 +36,7 @@ public final class TransactionService implements BrokerService {
         this.context = context;
         NodeConfig config = context.config();
         MetadataCache images = context.images();
-        context.topics().defineInternal(Topic.TRANSACTION_STATE_TOPIC_NAME,
+        context.topics().defineInternal(Topic.TRANSACTION_STATE_TOPIC_NAME, context.config(),
                 new CoordinatorTopic(config, TransactionKeys.TRANSACTION_STATE_LOG_SEGMENT_BYTES)
                         .withMinIsr(InternalTopicKeys.TRANSACTION_STATE_LOG_MIN_ISR)
                         .with(TopicConfig.COMPRESSION_TYPE_CONFIG, "uncompressed")

@@ -4,6 +4,12 @@ package io.tidemark.common.config.key;
 public final class InternalTopicKeys {
     static final KeyTable TABLE = KeyTable.ofNode("Internal topics");
 
+    /** The default replication factor in a cluster with enough brokers. */
+    public static final int DEFAULT_FACTOR = 3;
+
+    private static final String IF_SET = " If it is set, clients wait until that many brokers are registered."
+            + " Otherwise replicas are added when brokers join.";
+
     public static final ConfigKey<Integer> OFFSETS_TOPIC_NUM_PARTITIONS = TABLE
             .count("offsets.topic.num.partitions", 50)
             .atLeast(1)
@@ -11,10 +17,10 @@ public final class InternalTopicKeys {
             .doc("The number of partitions of the offsets topic. Do not change it once the topic exists.");
     public static final ConfigKey<Integer> OFFSETS_TOPIC_REPLICATION_FACTOR = TABLE
             .key("offsets.topic.replication.factor", ValueType.shorts())
-            .defaultsTo(3, "3, or as many as there are brokers").atLeast(1)
+            .defaultsTo(DEFAULT_FACTOR, "3, or as many as there are brokers").atLeast(1)
             .changedFrom("3, and no group forms on fewer brokers",
                     "Groups work on a cluster of one or two brokers as well.")
-            .served().doc("The replication factor of the offsets topic.");
+            .served().doc("The replication factor of the offsets topic and of `_schemas`." + IF_SET);
     public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_NUM_PARTITIONS = TABLE
             .count("transaction.state.log.num.partitions", 50)
             .atLeast(1)
@@ -22,10 +28,10 @@ public final class InternalTopicKeys {
             .doc("The number of partitions of the transaction state topic. Do not change it once the topic exists.");
     public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_REPLICATION_FACTOR = TABLE
             .key("transaction.state.log.replication.factor", ValueType.shorts())
-            .defaultsTo(3, "3, or as many as there are brokers").atLeast(1)
+            .defaultsTo(DEFAULT_FACTOR, "3, or as many as there are brokers").atLeast(1)
             .changedFrom("3, and no transaction works on fewer brokers",
                     "Transactions work on a cluster of one or two brokers as well.")
-            .served().doc("The replication factor of that topic.");
+            .served().doc("The replication factor of that topic." + IF_SET);
     public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_MIN_ISR = TABLE
             .count("transaction.state.log.min.isr", 2)
             .defaultsTo(2, "2, or half of that topic's replicas rounded up if that is less").atLeast(1)
@@ -37,10 +43,10 @@ public final class InternalTopicKeys {
             .atLeast(1).served().doc("How many partitions the topic of share groups' state has.");
     public static final ConfigKey<Integer> SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR = TABLE
             .key("share.coordinator.state.topic.replication.factor", ValueType.shorts())
-            .defaultsTo(3, "3, or as many as there are brokers").atLeast(1)
+            .defaultsTo(DEFAULT_FACTOR, "3, or as many as there are brokers").atLeast(1)
             .changedFrom("3, and no share group works on fewer brokers",
                     "Share groups work on a cluster of one or two brokers as well.")
-            .served().doc("The replication factor of that topic.");
+            .served().doc("The replication factor of that topic." + IF_SET);
     public static final ConfigKey<Integer> SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR = TABLE
             .key("share.coordinator.state.topic.min.isr", ValueType.shorts())
             .defaultsTo(2, "2, or half of that topic's replicas rounded up if that is less").atLeast(1)

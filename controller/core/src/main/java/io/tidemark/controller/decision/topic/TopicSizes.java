@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.topic;
 
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.InternalTopicKeys;
@@ -16,8 +17,9 @@ final class TopicSizes {
 
     /** @param brokers the number of registered brokers, cordoned ones included: a cordon must not lower the result */
     static int replicationFactor(String topic, NodeConfig config, int brokers) {
-        int wanted = config.get(replicationFactorKey(topic));
-        return Topic.isInternal(topic) ? Math.max(1, Math.min(wanted, brokers)) : wanted;
+        return InternalTopics.NAMES.contains(topic)
+                ? InternalTopics.configuredFactor(topic, config).orElse(InternalTopics.defaultFactor(brokers))
+                : config.get(ReplicationKeys.DEFAULT_REPLICATION_FACTOR);
     }
 
     private static ConfigKey<Integer> partitionsKey(String topic) {
@@ -27,17 +29,6 @@ final class TopicSizes {
             case Topic.SHARE_GROUP_STATE_TOPIC_NAME ->
                 InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS;
             default -> ReplicationKeys.NUM_PARTITIONS;
-        };
-    }
-
-    private static ConfigKey<Integer> replicationFactorKey(String topic) {
-        return switch (topic) {
-            case Topic.GROUP_METADATA_TOPIC_NAME -> InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
-            case Topic.TRANSACTION_STATE_TOPIC_NAME ->
-                InternalTopicKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR;
-            case Topic.SHARE_GROUP_STATE_TOPIC_NAME ->
-                InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
-            default -> ReplicationKeys.DEFAULT_REPLICATION_FACTOR;
         };
     }
 }

@@ -88,6 +88,15 @@ class CreateTopicsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"__consumer_offsets, offsets.topic", "__transaction_state, transaction.state.log",
+        "__share_group_state, share.coordinator.state.topic", "_schemas, offsets.topic"})
+    void aFactorThatIsSetForAnInternalTopicIsNeverLowered(String name, String prefix) {
+        CreatableTopicResult result = only(new CreateTopics().decide(ClusterImages.ofBrokers(2),
+                request(topic(name, -1, -1)), ClusterImages.context(prefix + ".replication.factor=3")));
+        assertThat(result.errorCode()).isEqualTo(Errors.INVALID_REPLICATION_FACTOR.code());
+    }
+
     @Test
     void theResponseHasEachConfigWithItsSource() {
         ClusterImage image = THREE.replay(Events.config(ConfigResourceType.CLUSTER_DEFAULT, "",

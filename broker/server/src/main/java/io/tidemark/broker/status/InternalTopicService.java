@@ -1,0 +1,44 @@
+package io.tidemark.broker.status;
+
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationRule;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.config.InternalTopics;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.status.InternalTopicStatus;
+import io.tidemark.common.status.NodeStatusRequest;
+import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** Reports the replication factors that this broker sets for internal topics, and those that it could not create. */
+public final class InternalTopicService implements BrokerService {
+    private final BrokerContext context;
+
+    public InternalTopicService(BrokerContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void onDelta(ClusterDelta delta) {
+        context.topics().onDelta(delta);
+    }
+
+    @Override
+    public List<NodeOperation<?>> operations() {
+        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
+                OperationRule.onCluster(AclOperation.DESCRIBE), OperationAudit.none(), call -> {
+                    InternalTopics.NAMES.forEach(each -> call.result().addInternalTopics(describe(each)));
+                    call.complete();
+                }));
+    }
+
+    private InternalTopicStatus describe(String topic) {
+        InternalTopicStatus.Builder status = InternalTopicStatus.newBuilder().setTopic(topic)
+                .setConfiguredFactor(InternalTopics.configuredFactor(topic, context.config()).orElse(0));
+        if (context.images().get().topics().topic(topic) == null)
+            context.topics().shortage(topic).ifPresent(status::setShortage);
+        return status.build();
+    }
+}

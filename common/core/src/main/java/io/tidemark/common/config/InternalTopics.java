@@ -1,0 +1,53 @@
+package io.tidemark.common.config;
+
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.InternalTopicKeys;
+import io.tidemark.common.id.RegistryTopic;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.apache.kafka.common.internals.Topic;
+
+/**
+ * The replication factors of the topics in which brokers keep their own state. A factor that is set applies as it is;
+ * only the default follows the number of brokers.
+ */
+public final class InternalTopics {
+    private static final Map<String, ConfigKey<Integer>> FACTOR_KEYS = Map.of(
+            Topic.GROUP_METADATA_TOPIC_NAME, InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR,
+            Topic.TRANSACTION_STATE_TOPIC_NAME, InternalTopicKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR,
+            Topic.SHARE_GROUP_STATE_TOPIC_NAME,
+            InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR,
+            RegistryTopic.NAME, InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR);
+
+    public static final List<String> NAMES = FACTOR_KEYS.keySet().stream().sorted().toList();
+
+    private InternalTopics() {}
+
+    /** @param topic one of {@link #NAMES} */
+    public static ConfigKey<Integer> factorKey(String topic) {
+        return Objects.requireNonNull(FACTOR_KEYS.get(topic), topic);
+    }
+
+    /** Returns the factor that a node sets for one of {@link #NAMES}; empty if it has the default. */
+    public static OptionalInt configuredFactor(String topic, NodeConfig node) {
+        ConfigKey<Integer> key = factorKey(topic);
+        return node.source(key) == ConfigSource.DEFAULT_CONFIG ? OptionalInt.empty()
+                : OptionalInt.of(node.get(key));
+    }
+
+    public static int defaultFactor(int brokers) {
+        return Math.clamp(brokers, 1, InternalTopicKeys.DEFAULT_FACTOR);
+    }
+
+    /** Returns the topics for which a node sets no factor. */
+    public static List<String> withDefaultFactor(NodeConfig node) {
+        return NAMES.stream().filter(each -> configuredFactor(each, node).isEmpty()).toList();
+    }
+
+    /** Returns the sentence that says what to do if there are too few brokers to create a topic. */
+    public static String remedy(String topic) {
+        return "Start more brokers, or lower " + factorKey(topic).name() + " and restart the nodes.";
+    }
+}

@@ -15,6 +15,7 @@ import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.admin.health.ObservedQuorum.Lost;
 import io.tidemark.common.admin.health.ObservedQuorum.Member;
 import io.tidemark.common.admin.health.ObservedQuorum.Unknown;
+import io.tidemark.common.admin.health.RackDiagnosis;
 import io.tidemark.common.admin.health.read.ClusterReader;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
@@ -76,6 +77,8 @@ final class ClusterStatusCommand extends ConnectingCommand {
             printNodes(out);
             out.println("Controllers: " + ConsoleText.sanitize(diagnosis.controllerSummary()));
             out.println("Partitions:  " + diagnosis.partitionSummary());
+            diagnosis.racks()
+                    .ifPresent(racks -> out.println("Racks:       " + ConsoleText.sanitize(racks.summary())));
             if (!cluster.cordoned().isEmpty())
                 out.println("Cordoned:    " + Wording.named("broker", cluster.cordoned()));
             cluster.automaticBalance()
@@ -142,7 +145,10 @@ final class ClusterStatusCommand extends ConnectingCommand {
     /** The cluster's status in JSON. */
     record StatusJson(String cluster, boolean well, boolean metadataIsOld, List<NodeJson> nodes,
             Record controllers, PartitionCounts partitions, Optional<String> automaticBalance,
-            List<Record> findings, List<String> unread, List<Integer> cordoned) {
+            List<Record> findings, List<String> unread, List<Integer> cordoned, Optional<RacksJson> racks) {
+        record RacksJson(boolean survivesAnyLoss, List<RackDiagnosis.RackLoss> losses,
+                List<Integer> separateControllers) {}
+
         record NodeJson(int node, @Nullable String address, String state, @Nullable String version,
                 @Nullable Long uptimeMs, List<Directory> directories) {}
 
@@ -162,7 +168,9 @@ final class ClusterStatusCommand extends ConnectingCommand {
                     controllers(cluster.quorum(), diagnosis),
                     new PartitionCounts(cluster.partitions().size(), byCondition), cluster.automaticBalance(),
                     findings.stream().map(FindingOutput::json).toList(), cluster.unread(),
-                    cluster.cordoned());
+                    cluster.cordoned(),
+                    diagnosis.racks().map(each -> new RacksJson(each.survivesAnyLoss(), each.losses(),
+                            each.separateControllers())));
         }
 
         private static NodeJson node(ObservedNode node, ClusterDiagnosis diagnosis) {

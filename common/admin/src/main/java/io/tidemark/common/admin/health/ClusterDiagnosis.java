@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +43,11 @@ public final class ClusterDiagnosis {
         return brokers;
     }
 
+    /** Returns empty if no broker has a rack. */
+    public Optional<RackDiagnosis> racks() {
+        return RackDiagnosis.of(cluster, brokers);
+    }
+
     /** All findings about the cluster, the worst first. */
     public List<HealthFinding> findings() {
         List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster, brokers));
@@ -63,6 +69,8 @@ public final class ClusterDiagnosis {
         findings.addAll(AgreementFindings.of(cluster));
         findings.addAll(BackpressureFindings.of(cluster));
         findings.addAll(AcksFindings.of(cluster));
+        findings.addAll(InternalTopicFindings.of(cluster));
+        racks().ifPresent(racks -> findings.addAll(racks.findings()));
         findings.addAll(withoutReserve());
         findings.sort(Comparator.comparing(HealthFinding::severity));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
@@ -81,6 +89,7 @@ public final class ClusterDiagnosis {
         findings.addAll(DamageFindings.of(cluster));
         findings.addAll(BackpressureFindings.of(cluster));
         findings.addAll(AcksFindings.of(cluster));
+        racks().ifPresent(racks -> findings.addAll(racks.partitionFindings()));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
     }
 

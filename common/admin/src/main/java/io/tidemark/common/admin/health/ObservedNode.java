@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * A broker as the metadata describes it, and what it responded itself.
  *
  * @param address its address for clients, {@code host:port}
+ * @param rack its {@code broker.rack}; empty if it has none
  * @param isFenced whether the controllers keep clients away from it
  * @param result the outcome of the request for its status
  * @param directories its log directories; empty if they were not read
  */
-public record ObservedNode(int id, String address, boolean isFenced, NodeStatusResult result,
+public record ObservedNode(int id, String address, String rack, boolean isFenced, NodeStatusResult result,
         List<ObservedDirectory> directories) {
     public ObservedNode {
         directories = List.copyOf(directories);

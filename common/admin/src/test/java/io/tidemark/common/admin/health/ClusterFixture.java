@@ -29,6 +29,7 @@ final class ClusterFixture {
     private final List<ObservedPartition> partitions = new ArrayList<>();
     private final Map<String, Integer> minInsyncReplicas = new TreeMap<>();
     private List<ObservedFeature> features = List.of();
+    private List<String> racks = List.of("", "", "");
     private ObservedQuorum quorum = new Led(1, List.of(voter(1, 0), voter(2, 0), voter(3, 0)), List.of());
 
     ClusterFixture() {
@@ -103,6 +104,12 @@ final class ClusterFixture {
         return this;
     }
 
+    /** Sets the rack of each node. */
+    ClusterFixture racks(String... names) {
+        racks = List.of(names);
+        return this;
+    }
+
     ClusterFixture quorum(ObservedQuorum other) {
         quorum = other;
         return this;
@@ -118,6 +125,7 @@ final class ClusterFixture {
             NodeStatusResult result = dead.containsKey(each.getKey()) ? dead.get(each.getKey())
                     : new Answered(each.getValue().build(), NOW_MS - 5, NOW_MS + 5);
             return new ObservedNode(each.getKey(), "host-" + each.getKey() + ":9092",
+                    racks.get(each.getKey() - 1),
                     fenced.contains(each.getKey()), result,
                     dead.containsKey(each.getKey()) ? List.of() : List.of(directories.get(each.getKey())));
         }).toList();

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -107,7 +108,8 @@ public final class ClusterReader {
             Map<Integer, List<ObservedDirectory>> directories) {
         return statuses.entrySet().stream()
                 .map(each -> new ObservedNode(each.getKey().id(),
-                        each.getKey().host() + ":" + each.getKey().port(), each.getKey().isFenced(),
+                        each.getKey().host() + ":" + each.getKey().port(),
+                        Objects.requireNonNullElse(each.getKey().rack(), ""), each.getKey().isFenced(),
                         each.getValue(), directories.getOrDefault(each.getKey().id(), List.of())))
                 .sorted(Comparator.comparingInt(ObservedNode::id)).toList();
     }

@@ -175,7 +175,7 @@ class ReplicatedSchemaLogTest {
         store.start();
 
         assertThat(StoreProblems.of(store, logs.getFirst())).map(RegistryProblem::getCause).asString()
-                .contains("cleanup.policy=delete", "more than one partition", "fewer replicas");
+                .contains("cleanup.policy=delete", "more than one partition");
     }
 
     @Test

@@ -52,6 +52,10 @@ public final class NetworkMetrics implements MetricSource {
             page.gauge("kafka_server_socket_server_metrics_connection_count",
                     "Open connections of a listener.",
                     "listener").add(each.connectionCount(), each.listener().name());
+        for (ClientListener each : network.listeners())
+            page.gauge("tidemark_connections_queued", "Accepted connections that wait for a thread.",
+                    "listener")
+                    .add(each.queuedCount(), each.listener().name());
         page.counter("kafka_server_socket_server_metrics_connection_creation_total", "Accepted connections.")
                 .add(network.counters().accepted());
         for (CloseReason each : CloseReason.values())

@@ -23,6 +23,7 @@ import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,6 +76,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean isResumeScheduled;
     /** The number of {@link #hold holds} that have not ended. */
     private int holds;
+
+    private Runnable onFirstAuthentication = () -> {};
 
     ClientConnection(Channel channel, Shard host, ShardAffinity affinity, ListenerContext context,
             FrameReceiver receiver) {
@@ -147,6 +150,33 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** Called when the TLS handshake has succeeded, before any request. */
     void onEncrypted() {
         requests.identify();
+        if (context.security().logins() == null)
+            onAuthenticated();
+    }
+
+    /** Called when the handshake and the login that the listener requires have succeeded, and after each repeated login. */
+    void onAuthenticated() {
+        onFirstAuthentication.run();
+        onFirstAuthentication = () -> {};
+    }
+
+    /**
+     * Tries to move once the client is authenticated, before its next request.
+     *
+     * @param afterwards runs on the new host, or on the old one if the connection could not move
+     */
+    void moveWhenAuthenticated(Supplier<EventLoopShard> target, Runnable afterwards) {
+        onFirstAuthentication = () -> {
+            holds++;
+            tryMoveTo(target.get());
+            shard.execute(() -> {
+                afterwards.run();
+                if (!channel.isActive()) // during the hold, so that the requests that have arrived are handled
+                    onDisconnected();
+                holds--;
+                regulate();
+            });
+        };
     }
 
     /** Whether another broker has opened the connection, as far as its requests have shown. On the shard. */

@@ -41,7 +41,7 @@ public record ClientEviction(Predicate<EventLoopShard> isStuck, int maxDrainMs) 
         }
         connection.shard().dispatch(() -> {
             // Some clients exit if they lose the connection over which they bootstrap.
-            if (!hosts.isStandby(host) || connection.hasPendingRequests())
+            if (hosts.isShard(host) || connection.hasPendingRequests())
                 evict(connection, channel);
         }, () -> {});
     }

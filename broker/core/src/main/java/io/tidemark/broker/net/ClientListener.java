@@ -38,8 +38,6 @@ import java.net.UnknownHostException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +59,6 @@ public final class ClientListener implements AutoCloseable {
     private final AcceptedChannels accepted;
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
 
-    /** The number of pauses that have not ended; accepting resumes after the last one. */
-    private final AtomicInteger pauses = new AtomicInteger();
     private volatile @Nullable Channel listening;
     private volatile @Nullable ReservedAddress reserved;
     private volatile @Nullable ListenerContext context;
@@ -80,7 +76,7 @@ public final class ClientListener implements AutoCloseable {
         this.hosts = hosts;
         this.quota = quota;
         this.reserve = reserve;
-        accepted = new AcceptedChannels(hosts, bootstrap.config());
+        accepted = new AcceptedChannels(listener.name(), hosts, bootstrap.config());
         port = listener.port();
     }
 
@@ -198,7 +194,7 @@ public final class ClientListener implements AutoCloseable {
 
     private ClientConnection addConnection(SocketChannel channel, ListenerContext setupNow) {
         EventLoopShard host = hosts.of(channel.eventLoop());
-        EventLoopShard home = hosts.isStandby(host) ? hosts.nextShard() : host;
+        EventLoopShard home = hosts.isShard(host) ? host : hosts.nextShard();
         ShardAffinity affinity = new ShardAffinity(home, moves, setupNow.clock());
         FrameReceiver receiver = new FrameReceiver(channel.alloc(),
                 WireLimits.REQUESTS.withMaxFrameBytes(setupNow.limits().maxFrameBytes()));
@@ -212,20 +208,22 @@ public final class ClientListener implements AutoCloseable {
         else
             channel.config().setRecvByteBufAllocator(new FrameBufferAllocator(receiver));
         channel.pipeline().addLast(connection);
-        if (hosts.isStandby(host)) {
-            affinity.stayUntilMoved();
-            leaveStandbyLater(connection, home);
-        }
+        if (hosts.hasLoginLoops(listener.name()))
+            connection.moveWhenAuthenticated(() -> hosts.standbyIfStuck().orElse(home),
+                    () -> moveToShardLater(connection, affinity, home));
+        else
+            moveToShardLater(connection, affinity, home);
         return connection;
     }
 
-    private void leaveStandbyLater(ClientConnection connection, EventLoopShard home) {
+    private void moveToShardLater(ClientConnection connection, ShardAffinity affinity, EventLoopShard home) {
+        if (connection.isClosed() || hosts.isShard(connection.shard().host()))
+            return;
+        affinity.stayUntilMoved();
         connection.shard().schedule(STANDBY_CHECK_MS, () -> {
-            if (connection.isClosed() || !hosts.isStandby(connection.shard().host()))
-                return;
             if (!hosts.isAnyShardStuck())
                 connection.tryMoveTo(home);
-            leaveStandbyLater(connection, home);
+            connection.shard().execute(() -> moveToShardLater(connection, affinity, home));
         });
     }
 
@@ -245,14 +243,8 @@ public final class ClientListener implements AutoCloseable {
     private void pauseIfTooMany() {
         long pauseNanos = quota.pauseNanos(listener.name());
         Channel bound = listening;
-        if (pauseNanos == 0 || bound == null)
-            return;
-        pauses.incrementAndGet();
-        bound.config().setAutoRead(false);
-        bound.eventLoop().schedule(() -> {
-            if (pauses.decrementAndGet() == 0)
-                bound.config().setAutoRead(true);
-        }, pauseNanos, TimeUnit.NANOSECONDS);
+        if (pauseNanos != 0 && bound != null)
+            accepted.pause(bound, pauseNanos);
     }
 
     /** Returns the listener, with the actual port if the configured one is 0. */
@@ -263,6 +255,11 @@ public final class ClientListener implements AutoCloseable {
     /** Returns the number of open connections. */
     public int connectionCount() {
         return connections.size();
+    }
+
+    /** Returns the number of accepted connections that wait for a thread. */
+    public int queuedCount() {
+        return accepted.untakenCount();
     }
 
     /** Gives the standby the connections that a stuck shard has not taken. */
@@ -288,6 +285,7 @@ public final class ClientListener implements AutoCloseable {
     @Override
     public void close() {
         stopAccepting();
+        accepted.closeUntaken();
         closeConnections();
     }
 

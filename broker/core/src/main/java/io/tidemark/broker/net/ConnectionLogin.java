@@ -18,7 +18,6 @@ import io.tidemark.common.wire.WireLimits;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -36,11 +35,9 @@ final class ConnectionLogin {
             ApiKeys.SASL_AUTHENTICATE);
 
     /** What the logins of all connections of a listener share. */
-    record Shared(ListenerAuthentication listener, RequestDecoder decoder, Executor slowLogins,
-            RefusalLog refusals) {
-        Shared(ListenerAuthentication listener, Executor slowLogins, RefusalLog refusals) {
-            this(listener, new RequestDecoder(limits(listener), (key, _) -> KEYS.contains(key)), slowLogins,
-                    refusals);
+    record Shared(ListenerAuthentication listener, RequestDecoder decoder, RefusalLog refusals) {
+        Shared(ListenerAuthentication listener, RefusalLog refusals) {
+            this(listener, new RequestDecoder(limits(listener), (key, _) -> KEYS.contains(key)), refusals);
         }
 
         private static WireLimits limits(ListenerAuthentication listener) {
@@ -56,6 +53,9 @@ final class ConnectionLogin {
     private final ConnectionAuthentication authentication;
     private final Shard.Timer timeout;
 
+    /** The connection's first host, which also evaluates the slow tokens of repeated logins. */
+    private final Shard loginLoop;
+
     /** Whether a step is being done; no further request is received meanwhile. */
     private boolean isBusy;
 
@@ -66,6 +66,7 @@ final class ConnectionLogin {
         this.shared = shared;
         this.receiver = receiver;
         this.responses = responses;
+        loginLoop = connection.shard().host();
         authentication = new ConnectionAuthentication(shared.listener(), connection::origin);
         receiver.limit(Shared.limits(shared.listener()));
         timeout = connection.shard().schedule(context.limits().maxLoginMs(), this::onTimeout);
@@ -151,6 +152,8 @@ final class ConnectionLogin {
                 });
                 isBusy = false;
                 responder.respond(response);
+                if (authentication.isAuthenticated())
+                    connection.onAuthenticated();
             }
             case AuthenticationStep.Refuse(Optional<ApiMessage> response, Objection objection) ->
                 refuseLater(response, objection, responder);
@@ -185,7 +188,7 @@ final class ConnectionLogin {
             return;
         }
         try {
-            shared.slowLogins().execute(() -> {
+            loginLoop.execute(() -> {
                 LoginProgress progress = evaluate.evaluation().get();
                 connection.shard().dispatch(() -> proceed(authentication.onProgress(progress), responder),
                         () -> {});

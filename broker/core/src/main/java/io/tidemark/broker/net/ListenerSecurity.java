@@ -46,7 +46,7 @@ final class ListenerSecurity {
         tls = node.tls().of(listener.name());
         ListenerAuthentication authentication = node.authentication().of(listener.name());
         logins = authentication == null ? null
-                : new ConnectionLogin.Shared(authentication, node.handshakes(), node.refusals());
+                : new ConnectionLogin.Shared(authentication, node.refusals());
         principals = new DefaultKafkaPrincipalBuilder(null, SslPrincipalMapper.fromRules(mappingRules));
         plugin = node.authentication().principalPlugin(listener.name());
     }
@@ -82,7 +82,7 @@ final class ListenerSecurity {
         // A connection from a controller's port is encrypted already.
         SslHandler handler = channel.pipeline().get(SslHandler.class);
         if (handler == null) {
-            handler = Objects.requireNonNull(tls).server().newHandler(channel.alloc(), node.handshakes());
+            handler = Objects.requireNonNull(tls).newServerHandler(channel, channel.eventLoop());
             handler.setHandshakeTimeoutMillis(HANDSHAKE_MS);
             channel.pipeline().addLast(handler);
         }

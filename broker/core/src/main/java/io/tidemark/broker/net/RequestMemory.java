@@ -17,7 +17,7 @@ final class RequestMemory {
 
     /** @param bound of the frames, in bytes; {@link Long#MAX_VALUE} for no limit */
     RequestMemory(long bound, long maxHeapBytes, ConnectionHosts hosts) {
-        this(new FrameMemory(bound, hosts.shards().all(), hosts.standby()), maxHeapBytes);
+        this(new FrameMemory(bound, hosts.shards().all(), hosts.withoutPartitions()), maxHeapBytes);
     }
 
     RequestMemory(FrameMemory frames, long maxHeapBytes) {

@@ -20,8 +20,8 @@
  * longest time are closed.
  *
  * <p><b>TLS.</b> Where the listener speaks it, a Netty handler decrypts and encrypts between the socket and the
- * connection. {@link io.tidemark.broker.net.ClientHandshake} authenticates the client by its certificate, the expensive
- * steps of handshakes run on a pool, and {@link io.tidemark.broker.net.WaitingResponses} reads records in pieces,
+ * connection. {@link io.tidemark.broker.net.ClientHandshake} authenticates the client by its certificate, a
+ * login loop runs the handshake, and {@link io.tidemark.broker.net.WaitingResponses} reads records in pieces,
  * since the kernel cannot encrypt them.
  *
  * <p><b>Failures.</b> An invalid frame, a request that cannot be parsed, or a version that is not served closes the

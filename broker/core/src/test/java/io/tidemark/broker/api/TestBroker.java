@@ -196,7 +196,7 @@ public final class TestBroker implements AutoCloseable {
                 new ReplicaHost.Dependencies(config, shards.all(), placement, store, io, SystemClock.INSTANCE,
                         new FailingFaultHandler(), images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
                         DamageListener.NONE, (context, _) -> context));
-        network = new ClientNetwork(config, new ConnectionHosts(shards, standby.shard(0)),
+        network = new ClientNetwork(config, new ConnectionHosts(shards, standby.shard(0), Map.of()),
                 SystemClock.INSTANCE,
                 new ConnectionSecurity(NodeTls.load(config),
                         NodeAuthentication.load(config, () -> images.get().access(), SystemClock.INSTANCE),

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -171,6 +172,25 @@ class ConnectionLoginTest {
             sendMetadataRequest(client);
             assertThat(client.isClosed()).isTrue();
             requireRefusal(network, "session expired");
+        }
+    }
+
+    @Test
+    void aLoginNeedsNoShardAndTheFirstRequestIsServedOnOne() throws Exception {
+        BlockedThreads blocked = new BlockedThreads();
+        try (TestNetwork network = network(LIMITS); RawClient client = network.client()) {
+            AtomicBoolean wasOnShard = new AtomicBoolean();
+            network.sender = _ -> wasOnShard.set(network.shard(0).inShard());
+            blocked.blockOneOf(network.shard(0));
+            try {
+                handshake(client, VERSION);
+                assertThat(authenticate(client, ANN).errorCode()).isEqualTo(Errors.NONE.code());
+                sendMetadataRequest(client);
+            } finally {
+                blocked.releaseAll();
+            }
+            network.request(0);
+            assertThat(wasOnShard).isTrue();
         }
     }
 }

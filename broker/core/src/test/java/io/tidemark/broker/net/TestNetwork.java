@@ -32,6 +32,7 @@ import io.tidemark.common.wire.TestVersions;
 import io.tidemark.common.wire.WireLimits;
 import io.tidemark.sim.FailingFaultHandler;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,6 +66,7 @@ final class TestNetwork implements AutoCloseable {
     volatile Consumer<DecodedRequest.Request> work = _ -> {};
     final ConnectionHosts hosts;
     private final ShardGroup shards;
+    private final Map<String, ShardGroup> loginLoops;
     private final ShardGroup standby = ShardGroup.start("standby", 1, new FailingFaultHandler());
     private final ShardGroup acceptor = ShardGroup.start("acceptor", 1, new FailingFaultHandler());
     private final BoundedPool handshakes = new BoundedPool("tls-handshake", 1, 100,
@@ -98,7 +100,9 @@ final class TestNetwork implements AutoCloseable {
                 "log.dirs=/data", settings);
         Listener listenerConfig = config.listeners().bound().getFirst();
         shards = ShardGroup.start(shardCount, new FailingFaultHandler());
-        hosts = new ConnectionHosts(shards, standby.shard(0));
+        loginLoops = ConnectionHosts.startLoginLoops(List.of(listenerConfig), shards,
+                new FailingFaultHandler());
+        hosts = new ConnectionHosts(shards, standby.shard(0), loginLoops);
         memory = new RequestMemory(limits.requestMemoryBytes(), HEAP_BYTES, hosts);
         RequestListener listener = new RequestListener() {
             @Override
@@ -160,6 +164,10 @@ final class TestNetwork implements AutoCloseable {
         return clientListener.connectionCount();
     }
 
+    int queuedCount() {
+        return clientListener.queuedCount();
+    }
+
     int port() {
         return clientListener.listener().port();
     }
@@ -187,8 +195,10 @@ final class TestNetwork implements AutoCloseable {
     @Override
     public void close() {
         clientListener.close();
+        List<ShardGroup> loops = new ArrayList<>(loginLoops.values());
+        loops.addAll(List.of(acceptor, standby, shards));
         try {
-            if (!ShardGroup.closeTogether(List.of(acceptor, standby, shards), 10_000))
+            if (!ShardGroup.closeTogether(loops, 10_000))
                 throw new AssertionError("a shard hangs");
         } catch (InterruptedException e) {
             throw new AssertionError(e);

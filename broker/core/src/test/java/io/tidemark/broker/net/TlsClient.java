@@ -37,7 +37,8 @@ final class TlsClient {
                 true);
         if (protocols.length > 0)
             socket.setEnabledProtocols(Arrays.copyOf(protocols, protocols.length));
+        RawClient client = new RawClient(socket);
         socket.startHandshake();
-        return new RawClient(socket);
+        return client;
     }
 }

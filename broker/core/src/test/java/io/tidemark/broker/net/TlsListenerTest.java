@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.X509Bundle;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.admission.AcceptedChannels;
+import io.tidemark.broker.net.affinity.ConnectionShard;
+import io.tidemark.common.tls.CloseNotify;
 import io.tidemark.common.tls.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,9 +15,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +34,13 @@ class TlsListenerTest {
 
     @TempDir
     Path directory;
+
+    private final BlockedThreads blocked = new BlockedThreads();
+
+    @AfterEach
+    void releaseThreads() {
+        blocked.releaseAll();
+    }
 
     private TestNetwork listen(String settings) throws IOException {
         return TestNetwork.encrypted(LIMITS, AUTHORITY.settings(directory, NODE) + settings);
@@ -140,6 +152,84 @@ class TlsListenerTest {
                     .isInstanceOf(IOException.class);
             assertThat(network.refusals).singleElement().asString().contains("the client uses TLS",
                     "PLAINTEXT", "security.protocol");
+        }
+    }
+
+    /** Java's engine serves a listener that asks for certificates, and BoringSSL the others. */
+    @ParameterizedTest
+    @CsvSource({"TLSv1.3, none", "TLSv1.2, none", "TLSv1.3, required", "TLSv1.2, required"})
+    void closeNotifyIsAnswered(String protocol, String clientAuth) throws Exception {
+        try (TestNetwork network = listen("ssl.client.auth=" + clientAuth)) {
+            CloseNotify.requireAnswer(network.port(), AUTHORITY, protocol);
+            Waits.until("the connection has ended", () -> network.ended.get() == 1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TLSv1.3, none", "TLSv1.2, none", "TLSv1.3, requested", "TLSv1.2, requested"})
+    void aHandshakeNeedsNoShardAndTheFirstRequestIsServedOnOne(String protocol, String clientAuth)
+            throws Exception {
+        try (TestNetwork network = listen("ssl.client.auth=" + clientAuth)) {
+            List<Boolean> wasOnShard = new CopyOnWriteArrayList<>();
+            network.work = _ -> wasOnShard.add(network.shard(0).inShard());
+            blocked.blockOneOf(network.shard(0));
+            try (RawClient client = new TlsClient(AUTHORITY, null).connect(network.port(), protocol)) {
+                blocked.releaseAll();
+                requireAnswer(network, client, 0);
+            }
+            assertThat(wasOnShard).containsExactly(true);
+        }
+    }
+
+    @Test
+    void whileAShardIsStuckAConnectionGoesOnToTheStandby() throws Exception {
+        try (TestNetwork network = listen("")) {
+            network.divert();
+            try (RawClient client = new TlsClient(AUTHORITY, null).connect(network.port())) {
+                requireAnswer(network, client, 0);
+                ConnectionShard shard = network.request(0).connection().shard();
+                assertThat(shard.host()).isEqualTo(network.hosts.standby());
+
+                network.hosts.setAnyShardStuck(false);
+                Waits.until("it is on the shard", () -> shard.host().equals(network.shard(0)));
+                requireAnswer(network, client, 1);
+            }
+        }
+    }
+
+    @Test
+    void aRequestBetweenTheHandshakeAndAnImmediateCloseIsHandled() throws Exception {
+        try (TestNetwork network = listen("")) {
+            TlsClient clients = new TlsClient(AUTHORITY, null);
+            for (int i = 0; i < 50; i++) {
+                try (RawClient client = clients.connect(network.port(), "TLSv1.2")) {
+                    client.send(apiVersions(i));
+                }
+                network.request(i).responder().respondNothing();
+            }
+            Waits.until("all have ended", () -> network.ended.get() == 50);
+        }
+    }
+
+    @Test
+    void connectionsBeyondTheQueueOfHandshakesWaitInTheBacklogAndOthersAreServed() throws Exception {
+        int storm = AcceptedChannels.MAX_UNTAKEN + 40;
+        try (TestNetwork network = listen("");
+                RawClient earlier = new TlsClient(AUTHORITY, null).connect(network.port())) {
+            requireAnswer(network, earlier, 0);
+            blocked.blockOneOf(network.hosts.next("SSL"));
+            for (int i = 1; i <= storm; i++) {
+                network.client().close();
+                int accepted = Math.min(i, AcceptedChannels.MAX_UNTAKEN);
+                if (i % 32 == 0) // so that the backlog does not overflow
+                    Waits.until("they are accepted", () -> network.queuedCount() >= accepted);
+            }
+            requireAnswer(network, earlier, 1);
+            int queued = network.queuedCount();
+            blocked.releaseAll();
+
+            assertThat(queued).isEqualTo(AcceptedChannels.MAX_UNTAKEN);
+            Waits.until("all are taken", () -> network.counters.accepted() == 1 + storm);
         }
     }
 }

@@ -50,8 +50,8 @@ final class HttpSecurity {
     void encrypt(Channel channel, InetAddress client) {
         if (!endpoint.hasTls())
             return;
-        SslHandler tls = Objects.requireNonNull(node.security().tls().of(HttpEndpoint.NAME)).server()
-                .newHandler(channel.alloc(), pool);
+        SslHandler tls = Objects.requireNonNull(node.security().tls().of(HttpEndpoint.NAME))
+                .newServerHandler(channel, pool);
         tls.handshakeFuture().addListener(handshake -> {
             if (!handshake.isSuccess())
                 logFailure(handshake.cause(), client);

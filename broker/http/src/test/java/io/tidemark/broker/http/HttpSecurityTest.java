@@ -8,6 +8,7 @@ import io.tidemark.broker.http.RawHttpClient.Response;
 import io.tidemark.common.sasl.SampleLoginPlugins.EmployeeBuilder;
 import io.tidemark.common.sasl.SampleLoginPlugins.UserDirectory;
 import io.tidemark.common.sasl.TokenIssuer;
+import io.tidemark.common.tls.CloseNotify;
 import io.tidemark.common.tls.TestAuthority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -239,5 +241,13 @@ class HttpSecurityTest {
                 TestAuthority.pem(next.issue("CN=node")));
         node.reconfigure(Map.of("listener.name.clients.ssl.keystore.location", keys.toString()));
         assertThat(node.connect(tls(next, null)).get("/").status()).isEqualTo(200);
+    }
+
+    /** Java's engine serves a listener that asks for certificates, and BoringSSL the others. */
+    @ParameterizedTest
+    @CsvSource({"TLSv1.3, none", "TLSv1.2, none", "TLSv1.3, required", "TLSv1.2, required"})
+    void closeNotifyIsAnswered(String protocol, String clientAuth) throws Exception {
+        TestHttpNode node = start("SSL", HTTPS + "listener.name.clients.ssl.client.auth=" + clientAuth);
+        CloseNotify.requireAnswer(node.listener.endpoint().port(), AUTHORITY, protocol);
     }
 }

@@ -54,6 +54,7 @@ import io.tidemark.replication.directory.LogStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -85,6 +86,7 @@ final class BrokerNode {
     private final ShardGroup shards;
     private final ShardGroup metadata;
     private final ShardGroup standby;
+    private final Map<String, ShardGroup> loginLoops;
     private final StuckShardDetector progress;
     private final BoundedPool io;
     private final BoundedPool workers;
@@ -116,6 +118,7 @@ final class BrokerNode {
         shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), faults);
         metadata = ShardGroup.start("metadata", 1, faults);
         standby = ShardGroup.start("standby", 1, faults);
+        loginLoops = ConnectionHosts.startLoginLoops(config.listeners().ofClients(), shards, faults);
         progress = new StuckShardDetector(shards.all(), environment.clock(), EventLoopShard::cpuNanos);
         io = new BoundedPool("io", config.get(ThreadKeys.NUM_DISK_THREADS), MAX_WAITING_IO, faults);
         workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, faults);
@@ -133,7 +136,7 @@ final class BrokerNode {
         security = new ConnectionSecurity(tls.listeners(),
                 NodeAuthentication.load(config, () -> images.get().access(), environment.clock()), handshakes,
                 new RefusalLog(shard(), environment.clock()));
-        network = new ClientNetwork(config, new ConnectionHosts(shards, standby.shard(0)),
+        network = new ClientNetwork(config, new ConnectionHosts(shards, standby.shard(0), loginLoops),
                 environment.clock(), security,
                 budgets.of(StateKind.CONNECTIONS));
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
@@ -379,7 +382,9 @@ final class BrokerNode {
             running.close();
         boolean areLogsReleased = running == null || running.replicas().awaitLogs();
         shard().execute(connections::close);
-        if (!ShardGroup.closeTogether(List.of(metadata, standby, shards), REST_MS))
+        List<ShardGroup> loops = new ArrayList<>(loginLoops.values());
+        loops.addAll(List.of(metadata, standby, shards));
+        if (!ShardGroup.closeTogether(loops, REST_MS))
             LOG.warn(
                     "Timed out after {} ms waiting for a shard to drain; the next start will recover the logs",
                     REST_MS);

@@ -48,7 +48,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -77,7 +76,7 @@ final class BrokerServices {
             BooleanSupplier isStopping, BrokerService slowDisks) {
         this.context = context;
         replicas = new ReplicaService(context);
-        Optional.ofNullable(network.hosts().standby()).ifPresent(replicas.host().migrations()::addRouter);
+        network.hosts().withoutPartitions().forEach(replicas.host().migrations()::addRouter);
         authorization = Authorization.of(context.config(), context.plugins().authorizer(), context.images(),
                 context.environment().clock());
         FaultHandler faults = context.environment().faults();

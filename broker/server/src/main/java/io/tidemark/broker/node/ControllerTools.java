@@ -23,7 +23,6 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Outcome;
@@ -46,7 +45,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * node.
  */
 final class ControllerTools implements ToolServer, RequestFilter {
-    private static final int MAX_WAITING_LOGINS = ToolNetwork.MAX_CONNECTIONS;
     private static final int REST_MS = 5_000;
 
     /** How long an outdated image stays in memory if no request replaces it. */
@@ -54,7 +52,6 @@ final class ControllerTools implements ToolServer, RequestFilter {
 
     private final ToolGateway controller;
     private final ShardGroup shards;
-    private final BoundedPool logins;
     private final MetadataCache images;
     private final NodeAuthentication authentication;
     private final Authorization authorization;
@@ -73,11 +70,10 @@ final class ControllerTools implements ToolServer, RequestFilter {
                 clock);
         authorization = Authorization.of(config, authorizer, images, clock);
         shards = ShardGroup.start("controller-tools", 1, environment.faults());
-        logins = new BoundedPool("controller-login", 1, MAX_WAITING_LOGINS, environment.faults());
         ListenerTls tls = controller.tls();
         ConnectionSecurity security = new ConnectionSecurity(
                 tls == null ? NodeTls.NONE : NodeTls.NONE.with(listener.name(), tls),
-                authentication, logins, new RefusalLog(shard(), clock));
+                authentication, shard(), new RefusalLog(shard(), clock));
         ApiRouter router = router(config, environment.logLevels());
         connections = new ToolNetwork(config, listener, shards, clock, security).acceptor(router, router,
                 router::unservedApiVersions);
@@ -149,7 +145,6 @@ final class ControllerTools implements ToolServer, RequestFilter {
     /** Closes the connections. Called after the controller's port has closed. */
     void close() throws InterruptedException {
         shards.close(REST_MS);
-        logins.close(REST_MS);
         authentication.close();
     }
 }

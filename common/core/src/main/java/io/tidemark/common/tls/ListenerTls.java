@@ -1,6 +1,8 @@
 package io.tidemark.common.tls;
 
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
@@ -12,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SslConfigs;
@@ -103,6 +106,22 @@ public final class ListenerTls {
     /** Returns the context for inbound connections. */
     public SslContext server() {
         return contexts.server();
+    }
+
+    /**
+     * Creates the handler of an inbound connection. It answers close_notify and closes the connection, since some clients
+     * wait for that.
+     *
+     * @param tasks runs the expensive steps that the engine delegates; BoringSSL signs on the channel's event loop
+     */
+    public SslHandler newServerHandler(Channel channel, Executor tasks) {
+        SslHandler handler = server().newHandler(channel.alloc(), tasks);
+        var _ = handler.sslCloseFuture().addListener(closeNotify -> {
+            if (closeNotify.isSuccess()) {
+                var _ = channel.close();
+            }
+        });
+        return handler;
     }
 
     /** Returns the context for outbound connections. */

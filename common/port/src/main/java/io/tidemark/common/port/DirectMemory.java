@@ -38,4 +38,9 @@ public final class DirectMemory {
             System.setProperty(ARENAS, Integer.toString(Math.clamp(maxBytes() / BYTES_PER_ARENA, 1, shards)));
         return PooledByteBufAllocator.defaultNumDirectArena();
     }
+
+    /** Binds the calling thread to the least used arena. Shards that do so before other threads get different ones. */
+    public static void claimArena() {
+        PooledByteBufAllocator.DEFAULT.heapBuffer(0).release();
+    }
 }

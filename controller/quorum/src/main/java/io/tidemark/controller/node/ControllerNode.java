@@ -111,6 +111,7 @@ public final class ControllerNode implements AutoCloseable {
 
     private final ControllerPlugins plugins;
     private final ShardGroup loop;
+    private final @Nullable ShardGroup handshakes;
     private final BoundedPool workers;
     private final BoundedPool snapshots;
     private final BoundedPool balances;
@@ -146,6 +147,9 @@ public final class ControllerNode implements AutoCloseable {
         membership = memberships.get();
         admission = admission(config, env, transport, memberships);
         port = new RaftRpcServer(transport, snapshots);
+        handshakes = port.tls() == null ? null : ShardGroup.start("controller-handshake", 1, env.faults());
+        if (handshakes != null)
+            port.setHandshakeLoop(handshakes.shard(0).eventLoop());
         raft = raftNode(config, env, transport, addresses);
         active = new QuorumController(shard(), env.clock(), env.randomness(), config, raft.quorum(),
                 env.faults(), formation, ControllerLimits.DEFAULT);
@@ -425,6 +429,8 @@ public final class ControllerNode implements AutoCloseable {
         port.shutdown();
         plugins.close();
         try {
+            if (handshakes != null)
+                handshakes.close(REST_MS);
             workers.close(REST_MS);
             snapshots.close(REST_MS);
             balances.close(REST_MS);

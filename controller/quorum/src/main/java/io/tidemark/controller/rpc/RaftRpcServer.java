@@ -16,6 +16,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.HelloRequest;
@@ -64,6 +65,7 @@ public final class RaftRpcServer implements RpcServer {
     private final GuardedVoteProcessor votes;
     private volatile Optional<PeerAccess> access = Optional.empty();
     private volatile Optional<ToolServer> tools = Optional.empty();
+    private volatile EventLoop handshakeLoop;
     private final List<Channel> listening = new CopyOnWriteArrayList<>();
 
     /** The latest term in which a leader has sent entries; confined to the event loop. */
@@ -84,6 +86,7 @@ public final class RaftRpcServer implements RpcServer {
     public RaftRpcServer(InetSocketAddress address, RpcTransport transport, Executor snapshots) {
         this.address = address;
         this.transport = transport;
+        this.handshakeLoop = transport.eventLoop();
         this.refused = new RefusedConnections(transport.eventLoop(), transport.counters());
         ProtobufMsgFactory.load();
         AppendEntriesRequestProcessor appendProcessor = new AppendEntriesRequestProcessor(
@@ -123,7 +126,7 @@ public final class RaftRpcServer implements RpcServer {
     public void bind(InetSocketAddress local) throws IOException {
         if (local.isUnresolved())
             throw new UnknownHostException("the name " + local.getHostString() + " does not resolve");
-        ChannelFuture bound = new ServerBootstrap().group(transport.eventLoop())
+        ChannelFuture bound = new ServerBootstrap().group(handshakeLoop)
                 .channel(transport.serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, RpcTransport.WATER_MARK)
@@ -149,9 +152,9 @@ public final class RaftRpcServer implements RpcServer {
         channel.closeFuture().addListener(_ -> connections.remove(channel));
         ListenerTls tls = transport.tls();
         if (tls != null)
-            channel.pipeline()
-                    .addLast(transport.transition().serverHandler(tls, channel, transport.workers()));
-        channel.pipeline().addLast(new ProtocolSwitch(() -> tools, () -> connections.remove(channel)));
+            channel.pipeline().addLast(transport.transition().serverHandler(tls, channel));
+        channel.pipeline().addLast(
+                new ProtocolSwitch(transport.eventLoop(), () -> tools, () -> connections.remove(channel)));
         RpcFrameDecoder frames = new RpcFrameDecoder(partialFrames);
         transport.addFlushing(channel.pipeline());
         channel.pipeline().addLast(frames, new RpcServerHandler(this, transport, channel, frames));
@@ -240,6 +243,14 @@ public final class RaftRpcServer implements RpcServer {
         leaderMessageListeners.forEach(each -> each.accept(term));
         if (term == latestLeaderTerm)
             leaderContactListeners.forEach(Runnable::run);
+    }
+
+    /**
+     * Has another loop accept connections and keep them until their first frame, so that TLS handshakes do not delay the
+     * quorum. Called before the port is bound.
+     */
+    public void setHandshakeLoop(EventLoop loop) {
+        handshakeLoop = loop;
     }
 
     /** Sets who may connect; before {@link #init}. Without it everybody may who can log in. */

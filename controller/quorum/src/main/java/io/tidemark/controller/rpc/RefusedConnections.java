@@ -27,19 +27,28 @@ final class RefusedConnections {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusedConnections.class);
 
+    private final EventLoop loop;
     private final RpcCounters counters;
     private final LogLimiter<String>.Timed limiter;
     private final Map<Refusal, Integer> unreported = new EnumMap<>(Refusal.class);
 
     RefusedConnections(EventLoop loop, RpcCounters counters) {
+        this.loop = loop;
         this.counters = counters;
         limiter = new LogLimiter<String>(loop.ticker()::nanoTime, EVERY_MS, 1)
                 .withTimer((delayMs, task) -> loop.schedule(task, delayMs, TimeUnit.MILLISECONDS), _ -> {});
     }
 
-    /** Records a connection that was closed or is about to be. */
+    /** Records a connection that was closed or is about to be. Safe on any thread. */
     void add(Refusal refusal, @Nullable SocketAddress remote, @Nullable String reason) {
         counters.add(refusal);
+        if (loop.inEventLoop())
+            log(refusal, remote, reason);
+        else
+            loop.execute(() -> log(refusal, remote, reason));
+    }
+
+    private void log(Refusal refusal, @Nullable SocketAddress remote, @Nullable String reason) {
         unreported.merge(refusal, 1, Integer::sum);
         String last = remote + ", " + Printable.of(String.valueOf(reason), MAX_REASON_CHARS);
         limiter.log("closed", suppressed -> report(suppressed == 0, last));

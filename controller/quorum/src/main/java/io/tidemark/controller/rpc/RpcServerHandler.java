@@ -81,7 +81,9 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void requireHello() {
-        if (!receivedRequest && channel.isActive())
+        if (!channel.eventLoop().inEventLoop()) // it has moved since its handshake
+            channel.eventLoop().execute(this::requireHello);
+        else if (!receivedRequest && channel.isActive())
             refuse(Refusal.SILENT,
                     (checkingLogin ? "no answer of a plug-in or Kerberos after " : "no hello after ")
                             + RpcTransport.HELLO_TIMEOUT_MS + " ms");

@@ -10,7 +10,6 @@ import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.tls.ListenerTls;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Executor;
 
 /**
  * How strictly the controllers' listener requires TLS where it is configured. A running cluster adopts TLS in three
@@ -34,31 +33,24 @@ public enum TlsTransition {
         return valueOf(config.get(ListenerKeys.CONTROLLER_LISTENER_TLS).toUpperCase(Locale.ROOT));
     }
 
-    /**
-     * Creates the first handler of an inbound connection.
-     *
-     * @param handshakes runs the expensive steps of the handshake
-     */
-    ChannelHandler serverHandler(ListenerTls tls, Channel channel, Executor handshakes) {
-        return this == REQUIRED ? tls.server().newHandler(channel.alloc(), handshakes)
-                : new OptionalTls(tls, handshakes);
+    /** Creates the first handler of an inbound connection, which runs the handshake on the channel's event loop. */
+    ChannelHandler serverHandler(ListenerTls tls, Channel channel) {
+        return this == REQUIRED ? tls.newServerHandler(channel, channel.eventLoop()) : new OptionalTls(tls);
     }
 
     /** Decrypts a connection that begins with a TLS handshake, and leaves others as they are. */
     private static final class OptionalTls extends ByteToMessageDecoder {
         private final ListenerTls tls;
-        private final Executor handshakes;
 
-        OptionalTls(ListenerTls tls, Executor handshakes) {
+        OptionalTls(ListenerTls tls) {
             this.tls = tls;
-            this.handshakes = handshakes;
         }
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
             if (in.getUnsignedByte(in.readerIndex()) == TLS_HANDSHAKE)
                 context.pipeline().addAfter(context.name(), null,
-                        tls.server().newHandler(context.alloc(), handshakes));
+                        REQUIRED.serverHandler(tls, context.channel()));
             context.pipeline().remove(this);
         }
     }

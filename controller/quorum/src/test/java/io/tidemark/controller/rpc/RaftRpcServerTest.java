@@ -11,6 +11,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.tls.CloseNotify;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
 import io.tidemark.sim.FailingFaultHandler;
@@ -20,16 +21,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RaftRpcServerTest {
     private static final int READ_TIMEOUT_MS = 10_000;
 
     private final FailingFaultHandler faults = new FailingFaultHandler();
-    private final ShardGroup shards = ShardGroup.start(1, faults);
+    private final ShardGroup shards = ShardGroup.start(2, faults);
     private final BoundedPool workers = new BoundedPool("worker", 2, 1000, faults);
     private final RpcCounters counters = new RpcCounters();
     private @Nullable RaftRpcServer server;
@@ -40,6 +44,8 @@ class RaftRpcServerTest {
                         PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
                         TlsTransition.REQUIRED),
                 workers);
+        if (tls != null)
+            started.setHandshakeLoop(shards.shard(1).eventLoop());
         assertThat(started.init(null)).isTrue();
         server = started;
         return started;
@@ -187,5 +193,21 @@ class RaftRpcServerTest {
         }
         Await.until("both are counted", () -> counters.count(Refusal.MALFORMED) == 1
                 && counters.count(Refusal.HANDSHAKE_FAILED) == 1);
+    }
+
+    /** The port speaks only TLS 1.3. */
+    @ParameterizedTest
+    @ValueSource(strings = {"BoringSSL", "SunJSSE"})
+    void aHandshakeAndCloseNotifyAreAnsweredWithoutTheLoopOfTheQuorum(String engine)
+            throws Exception {
+        Certificates certificates = new Certificates();
+        RaftRpcServer started = start(certificates.node("controller", "ssl.provider=" + engine));
+        Semaphore mayContinue = new Semaphore(0);
+        shards.shard(0).execute(mayContinue::acquireUninterruptibly);
+        try {
+            CloseNotify.requireAnswer(started.boundPort(), certificates.authority, "TLSv1.3");
+        } finally {
+            mayContinue.release();
+        }
     }
 }

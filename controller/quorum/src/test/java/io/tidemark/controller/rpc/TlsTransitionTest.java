@@ -24,7 +24,7 @@ class TlsTransitionTest {
     private static final int PATIENCE_MS = 10_000;
 
     private final FailingFaultHandler faults = new FailingFaultHandler();
-    private final ShardGroup shards = ShardGroup.start(2, faults);
+    private final ShardGroup shards = ShardGroup.start(3, faults);
     private final BoundedPool workers = new BoundedPool("worker", 2, 1000, faults);
     private final Certificates certificates = new Certificates();
 
@@ -52,6 +52,7 @@ class TlsTransitionTest {
         RaftRpcServer port = new RaftRpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 transport(0, server), workers);
         new RpcCallServer(shards.shard(0), new AcceptAllCallServer(CONTROLLER)).serveOn(port);
+        port.setHandshakeLoop(shards.shard(2).eventLoop());
         assertThat(port.init(null)).isTrue();
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port.boundPort());
         RpcControllerCalls calls = new RpcControllerCalls(shards.shard(1), transport(1, client), _ -> address,

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** The memory for the frames of all connections ({@code queued.max.request.bytes}), in lanes. Safe on any thread. */
 public final class FrameMemory {
@@ -17,7 +16,10 @@ public final class FrameMemory {
     /** The user of all frames that arrive slowly. They keep their memory for seconds, so they get only one share. */
     public static final String SLOW_SENDERS = "slow senders";
 
-    /** The standby's memory comes on top, since it is used only while a shard is stuck and cannot free its own. */
+    /**
+     * The memory of hosts without partitions comes on top. The standby uses it only while a shard is stuck and cannot free
+     * its own, and a login loop for the small frames of logins.
+     */
     private static final int STANDBY_ONE_IN = 16;
 
     private record ShardLanes(MemoryLane smallWrites, MemoryLane largeWrites, MemoryLane others) {
@@ -31,15 +33,15 @@ public final class FrameMemory {
     private final MemoryLane oversized;
 
     public FrameMemory(long bytes, List<? extends Shard> shards) {
-        this(bytes, shards, null);
+        this(bytes, shards, List.of());
     }
 
     /** Gives half of the bytes to large writes, a quarter to oversized frames, and an eighth to each other lane. */
-    public FrameMemory(long bytes, List<? extends Shard> shards, @Nullable Shard standby) {
+    public FrameMemory(long bytes, List<? extends Shard> shards, List<? extends Shard> otherHosts) {
         for (Shard each : shards)
             lanes.put(each, ShardLanes.of(each, bytes / shards.size()));
-        if (standby != null)
-            lanes.put(standby, ShardLanes.of(standby, bytes / STANDBY_ONE_IN));
+        for (Shard each : otherHosts)
+            lanes.put(each, ShardLanes.of(each, bytes / Math.max(STANDBY_ONE_IN, otherHosts.size())));
         oversized = new MemoryLane(shards.getFirst(), bytes / 4);
     }
 

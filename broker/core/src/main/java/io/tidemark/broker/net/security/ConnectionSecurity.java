@@ -9,7 +9,8 @@ import java.util.concurrent.Executor;
  *
  * @param tls the stores of the listeners that speak TLS
  * @param authentication of the listeners that speak SASL
- * @param handshakes runs the expensive steps of TLS handshakes and logins; bounded, and rejects tasks when it is full
+ * @param handshakes runs the expensive steps of the TLS handshakes and logins of outbound connections; bounded, and
+ *     rejects tasks when it is full
  * @param refusals logs the connections that are refused
  */
 public record ConnectionSecurity(NodeTls tls, NodeAuthentication authentication, Executor handshakes,

@@ -44,7 +44,7 @@ class FrameMemoryTest {
 
     @Test
     void standbyHasASmallPartOfItsOwn() {
-        FrameMemory withStandby = new FrameMemory(64 * MIB, List.of(process.shard("stuck")), shard);
+        FrameMemory withStandby = new FrameMemory(64 * MIB, List.of(process.shard("stuck")), List.of(shard));
         for (int i = 0; i < 100; i++) {
             String user = "user " + i;
             shard.run(() -> withStandby.reserve(shard, shard, user, MIB, true, () -> {}));

@@ -1,4 +1,4 @@
-package io.tidemark.broker.replica;
+package io.tidemark.common.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

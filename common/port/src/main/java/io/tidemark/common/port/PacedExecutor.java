@@ -1,6 +1,5 @@
-package io.tidemark.broker.replica;
+package io.tidemark.common.port;
 
-import io.tidemark.common.port.Shard;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -11,14 +10,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * wait behind all that is in that queue, so thousands at once would delay the requests of clients. The
  * caller bounds the number of tasks. Lock-free, and safe on any thread.
  */
-final class PacedExecutor implements Executor {
+public final class PacedExecutor implements Executor {
     static final int MAX_QUEUED = 32;
 
     private final Shard shard;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unfinished = new AtomicInteger();
 
-    PacedExecutor(Shard shard) {
+    public PacedExecutor(Shard shard) {
         this.shard = shard;
     }
 

@@ -1,10 +1,10 @@
 package io.tidemark.broker.access;
 
-import com.google.protobuf.ByteString;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.sasl.TokenSecret;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,9 +92,8 @@ final class ChangeResult {
     }
 
     private static String token(byte[] hmac, ClusterImage image) {
-        ByteString digest = TokenSecret.digest(hmac);
-        return image.access().tokens().values().stream().filter(each -> each.getHmacDigest().equals(digest))
-                .map(each -> "token " + each.getTokenId() + " of " + each.getOwner()).findFirst()
+        return Optional.ofNullable(image.access().token(TokenSecret.digest(hmac)))
+                .map(each -> "token " + each.getTokenId() + " of " + each.getOwner())
                 .orElse("a token that this broker does not know yet");
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -109,8 +110,15 @@ final class KeptReplicas {
         if (!hasImage)
             addAllAtStart();
         else if (before.deletions() != newest.deletions())
-            addChangedSince(before);
+            addChangedSince(before, everDeleted());
         hasImage = true;
+        beginRound();
+    }
+
+    /** As {@link #onImage} for the image after the last one, at a cost that depends only on the change. */
+    void onDelta(ClusterDelta delta) {
+        image = delta.after();
+        addChangedSince(delta.before(), delta.histories());
         beginRound();
     }
 
@@ -137,8 +145,8 @@ final class KeptReplicas {
             store.kept().forgetLossesOfStart();
     }
 
-    private void addChangedSince(ClusterImage before) {
-        Set<Uuid> changed = everDeleted().filter(id -> hasChanged(id, before.deletions(), image.deletions()))
+    private void addChangedSince(ClusterImage before, Stream<Uuid> candidates) {
+        Set<Uuid> changed = candidates.filter(id -> hasChanged(id, before.deletions(), image.deletions()))
                 .collect(Collectors.toSet());
         changed.forEach(id -> add(id, before));
         // Clients must not wait for an earlier round to see the deletion.

@@ -242,7 +242,7 @@ public final class ReplicaHost {
     private void onChanges(ClusterDelta delta) {
         IsrChangeReport.of(delta, brokerId).forEach(sentence -> LOG.info("{}", sentence));
         if (kept != null)
-            kept.onImage(delta.after());
+            kept.onDelta(delta);
         // Deletions come first: a log that is still there when a new topic takes its name is kept as a stray.
         delta.topics().values().stream().filter(each -> each.after() == null).forEach(this::unassignAll);
         delta.topics().values().forEach(this::onTopic);

@@ -7,6 +7,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
@@ -27,6 +28,7 @@ import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedProcess;
@@ -266,5 +268,15 @@ class ReplicaHostTest {
 
     private List<String> logs() throws IOException {
         return disk.names(DATA).stream().filter(name -> name.contains("-0")).toList();
+    }
+
+    @LevelCost.Check
+    void theCostOfFollowingAPurgeStaysLevel() throws IOException {
+        keepDeletedTopics();
+        register();
+        LevelCost.require(DeletionsImage.MAX_PURGED, i -> {
+            Uuid id = new Uuid(99, i);
+            apply(Events.topic(id, "scratch"), Events.topicKept(id, i), Events.topicPurged(id, i));
+        });
     }
 }

@@ -147,7 +147,7 @@ final class TestHttpNode implements HttpApplication {
         access = new AccessImage(none.scram().plus(key, ScramCredentialChanged.newBuilder()
                 .setSalt(ByteString.copyFrom(credential.salt())).setIterations(credential.iterations())
                 .setStoredKey(ByteString.copyFrom(credential.storedKey())).build()), none.aclsById(),
-                none.tokens());
+                none.tokens(), none.digests());
     }
 
     /** Applies dynamic configs, as a node does. */

@@ -11,6 +11,7 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.metrics.MetricFamily;
 import io.tidemark.common.metrics.MetricPage;
@@ -72,8 +73,9 @@ public final class DeletedTopicService implements BrokerService {
     public void onDelta(ClusterDelta delta) {
         if (!delta.deletionsChanged() || brokerEpoch < 0 || broker.images().ownBrokerEpoch() != brokerEpoch)
             return;
-        delta.after().deletions().purged().forEach((id, history) -> {
-            if (!delta.before().deletions().isPurged(id))
+        delta.histories().forEach(id -> {
+            TopicHistory history = delta.after().deletions().purged().get(id);
+            if (history != null && !delta.before().deletions().isPurged(id))
                 LOG.info("Purged the deleted topic {} with id {}: {}",
                         history.getDeletionsList().getLast().getName(), id,
                         history.getPurge().getReason());

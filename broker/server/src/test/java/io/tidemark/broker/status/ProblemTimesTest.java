@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,5 +122,18 @@ class ProblemTimesTest {
         ClusterDelta delta = image.replay(events, image.endOffset() + 1);
         image = delta.after();
         times.onDelta(delta, isNews);
+    }
+
+    @LevelCost.Check
+    void theCostOfAProblemStaysLevel() {
+        LevelCost.require(ProblemTimes.MAX_RECORDED, i -> {
+            Uuid id = new Uuid(99, i);
+            times.onDelta(image.replay(
+                    List.of(Events.topic(id, "t"),
+                            Events.created(Events.partition(id, 0, 1, 2).clearIsr().addIsr(1))),
+                    image.endOffset()), true);
+        });
+        assertThat(times.outOfSyncMs(new Uuid(99, 0), 0, 2)).isPresent();
+        assertThat(times.outOfSyncMs(new Uuid(99, ProblemTimes.MAX_RECORDED), 0, 2)).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.ForwardResponse;
+import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -291,5 +292,14 @@ class CommandForwarderTest {
         forward(10_000);
         world.runForMs(1);
         assertThat(outcomes).containsOnly(new Outcome.NotDone<>("the node is stopping")).hasSize(2);
+    }
+
+    @LevelCost.Check
+    void theCostOfAWaitingCommandStaysLevel() {
+        world.controllers.values().forEach(each -> each.forwards = (_, _) -> {});
+        world.lead(1);
+        world.begin();
+        world.runForMs(50);
+        LevelCost.require(CommandForwarder.MAX_WAITING, _ -> forward(60_000));
     }
 }

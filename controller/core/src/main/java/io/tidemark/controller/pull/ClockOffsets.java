@@ -17,6 +17,9 @@ final class ClockOffsets {
     /** How long the middle is used, in milliseconds, so that it is not computed for each of many nodes. */
     private static final long MIDDLE_MS = 1_000;
 
+    /** Among so few nodes a new one may move the middle far, so it is computed at once. */
+    private static final int FEW_NODES = 100;
+
     private record Reading(long aheadMs, long atMs) {}
 
     private final Clock clock;
@@ -40,7 +43,7 @@ final class ClockOffsets {
         if (byNode.size() >= PullProgressTracker.MAX_NODES)
             byNode.remove(byNode.keySet().iterator().next());
         byNode.put(nodeId, new Reading(wallMs - clock.wallMs(), clock.monotonicMs()));
-        if (isNew || clock.monotonicMs() - computedAtMs >= MIDDLE_MS)
+        if ((isNew && byNode.size() <= FEW_NODES) || clock.monotonicMs() - computedAtMs >= MIDDLE_MS)
             compute();
     }
 

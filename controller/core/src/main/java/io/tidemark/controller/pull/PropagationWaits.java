@@ -18,7 +18,7 @@ final class PropagationWaits {
     static final int MAX_WAIT_MS = 250;
 
     /** Further responses are sent at once. */
-    private static final int MAX_WAITING = 1_024;
+    static final int MAX_WAITING = 1_024;
 
     private record Wait(long endOffset, Runnable done, Shard.Timer timer) {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.RequestReceipt;
+import io.tidemark.sim.LevelCost;
 import org.junit.jupiter.api.Test;
 
 class CommittedReceiptsTest {
@@ -37,5 +38,10 @@ class CommittedReceiptsTest {
     void theirSizeIsBounded() {
         apply(0, CommittedReceipts.MAX_BYTES);
         assertOnlyTheFirstIsDroppedBy(1);
+    }
+
+    @LevelCost.Check
+    void theCostOfAReceiptStaysLevel() {
+        LevelCost.require(CommittedReceipts.MAX_RECEIPTS, i -> apply(i, 1));
     }
 }

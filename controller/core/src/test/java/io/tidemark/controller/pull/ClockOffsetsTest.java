@@ -2,6 +2,7 @@ package io.tidemark.controller.pull;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SimulatedClock;
 import org.junit.jupiter.api.Test;
 
@@ -52,5 +53,10 @@ class ClockOffsetsTest {
         clock.advanceMs(ClockOffsets.FORGOTTEN_AFTER_MS);
         pull(3, 0);
         assertThat(clocks.aheadMs(3)).hasValue(0);
+    }
+
+    @LevelCost.Check
+    void theCostOfANewNodeStaysLevel() {
+        LevelCost.require(PullProgressTracker.MAX_NODES, node -> clocks.onPull(node, clock.wallMs()));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.tidemark.controller.call.CommittedEntry;
+import io.tidemark.sim.LevelCost;
 import org.junit.jupiter.api.Test;
 
 class CommittedTailTest {
@@ -60,5 +61,10 @@ class CommittedTailTest {
         append(3, Long.MAX_VALUE);
         assertThatThrownBy(() -> tail.append(2, ENTRY, Long.MAX_VALUE))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @LevelCost.Check
+    void theCostOfAnEntryStaysLevel() {
+        LevelCost.require(CommittedTail.MAX_ENTRIES, _ -> append(1, Long.MAX_VALUE));
     }
 }

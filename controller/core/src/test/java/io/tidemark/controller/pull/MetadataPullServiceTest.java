@@ -10,6 +10,7 @@ import io.tidemark.controller.call.CommittedEntry;
 import io.tidemark.controller.call.LoadReport;
 import io.tidemark.controller.call.PullRequest;
 import io.tidemark.controller.pull.PullHarness.Caller;
+import io.tidemark.sim.LevelCost;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -228,5 +229,12 @@ class MetadataPullServiceTest {
         assertThat(harness.pull(PullHarness.request(log.endOffset() - 2)).last().getEntriesCount())
                 .isEqualTo(1);
         assertThat(harness.pull(PullHarness.request(2)).last().hasSnapshot()).isTrue();
+    }
+
+    @LevelCost.Check
+    void theCostOfAHeldPullStaysLevel() {
+        harness.activate();
+        LevelCost.require(MetadataPullService.MAX_WAITING,
+                _ -> harness.pull(PullHarness.request(log.endOffset())));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.util.List;
@@ -57,5 +58,10 @@ class PropagationWaitsTest {
 
     private void pull(int broker, long endOffset) {
         shard.run(() -> waits.onPull(broker, endOffset, image));
+    }
+
+    @LevelCost.Check
+    void theCostOfAWaitStaysLevel() {
+        LevelCost.require(PropagationWaits.MAX_WAITING, _ -> add());
     }
 }

@@ -15,6 +15,7 @@ import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.topic.CreatePartitions;
 import io.tidemark.controller.decision.topic.CreateTopics;
 import io.tidemark.controller.decision.topic.DeleteTopics;
+import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -135,5 +136,14 @@ class MutationQuotasTest {
         assertThat(validated.throttleTimeMs()).isZero();
         assertThat(errors(call("bob", create(20, names), STRICT, CreateTopicsResponseData.class)))
                 .containsOnly(Errors.NONE);
+    }
+
+    @LevelCost.Check
+    void theCostOfANewClientStaysLevel() {
+        fixture.submit((_, _) -> new ControllerResult<>(
+                List.of(Events.quota("user", null, QuotaKind.MUTATIONS.key(), 2)), ""));
+        DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTopicNames(List.of("absent"));
+        LevelCost.require(MutationQuotas.MAX_CLIENTS,
+                i -> call("user" + i, request, PERMISSIVE, DeleteTopicsResponseData.class));
     }
 }

@@ -28,7 +28,7 @@ final class ApplicationTopics {
     /** How long a topic is not tried again after it could not be created. */
     private static final long PAUSE_MS = 5_000;
     /** The most topics that are under way or have failed; others are created when a member asks again. */
-    private static final int MAX_TOPICS = 10_000;
+    static final int MAX_TOPICS = 10_000;
 
     /**
      * The last attempt to create a topic.
@@ -42,6 +42,7 @@ final class ApplicationTopics {
     private final TopicRights rights;
     private final Clock clock;
     private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
+    private volatile long nextSweepMs = Long.MIN_VALUE;
 
     ApplicationTopics(TopicCreator creator, TopicRights rights, Clock clock) {
         this.creator = creator;
@@ -68,13 +69,23 @@ final class ApplicationTopics {
         if (topics.stream().anyMatch(each -> each.configs().containsKey(RestoredTopic.CONFIG)))
             return "An internal topic cannot have the config " + RestoredTopic.CONFIG + ".";
         long nowMs = nowMs();
-        attempts.values().removeIf(each -> each.untilMs() <= nowMs);
+        forgetExpired(topics, nowMs);
         List<InternalTopic> due = topics.stream().filter(each -> begin(each.name(), nowMs)).toList();
         if (!due.isEmpty())
             creator.create(due.stream().map(ApplicationTopics::creatable).toList(), client, this::finish);
         String problems = topics.stream().map(each -> attempts.get(each.name())).filter(Objects::nonNull)
                 .map(Attempt::problem).filter(Objects::nonNull).distinct().collect(Collectors.joining(" "));
         return problems.isEmpty() ? null : problems;
+    }
+
+    /** The attempts for other topics only take room, so they are not searched at each heartbeat. */
+    private void forgetExpired(List<InternalTopic> wanted, long nowMs) {
+        for (InternalTopic each : wanted)
+            attempts.computeIfPresent(each.name(), (_, last) -> last.untilMs() <= nowMs ? null : last);
+        if (nowMs >= nextSweepMs) {
+            nextSweepMs = nowMs + PAUSE_MS;
+            attempts.values().removeIf(each -> each.untilMs() <= nowMs);
+        }
     }
 
     private long nowMs() {

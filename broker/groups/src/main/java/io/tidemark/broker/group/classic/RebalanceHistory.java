@@ -11,7 +11,7 @@ import java.util.SequencedMap;
 /** The last rebalances of one coordinator's groups, in memory. Owned by its shard. */
 public final class RebalanceHistory {
     private static final int MAX_PER_GROUP = 10;
-    private static final int MAX_EVENTS = 200;
+    static final int MAX_EVENTS = 200;
     /** The history outlives its groups, and so their memory budget. */
     private static final int MAX_ID_CHARS = 500;
 

@@ -9,6 +9,7 @@ import io.tidemark.broker.group.topology.InternalTopic;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,5 +138,15 @@ class ApplicationTopicsTest {
         AtomicReference<@Nullable String> problem = new AtomicReference<>("no answer");
         by.create(List.of(topics), CLIENT, problem::set);
         return problem.get();
+    }
+
+    @LevelCost.Check
+    void theCostOfAnAttemptStaysLevel() {
+        LevelCost.require(ApplicationTopics.MAX_TOPICS, i -> create(creator, topic("t" + i, 1, 1)));
+        assertThat(controllers.requests).hasSize(ApplicationTopics.MAX_TOPICS);
+
+        clock.advanceMs(TopicCreator.TIMEOUT_MS);
+        create(creator, WORDS);
+        assertThat(controllers.requests).hasSize(ApplicationTopics.MAX_TOPICS + 1);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
@@ -122,5 +123,19 @@ class GroupBudgetsTest {
         assertThat(budgets.admitsMember(1_000, ordinary, true)).isTrue();
         assertThat(budgets.admitsMember(1_000, ordinary + 1, true)).isFalse();
         assertThat(budgets.admitsMember(2 * ordinary, 2 * ordinary, true)).isTrue();
+    }
+
+    @LevelCost.Check
+    void theCostOfANewGroupStaysLevel() {
+        for (GroupKind kind : GroupKind.values()) {
+            MemoryBudget ofGroups = new MemoryBudget(1 << 30);
+            JoiningMembers joining = new JoiningMembers(kind,
+                    new GroupBudgets(MemoryBudget.unlimited(), ofGroups), GroupsState.EMPTY);
+            LevelCost.require(4_000, i -> {
+                if (i == 4_000)
+                    ofGroups.add(ofGroups.limitBytes());
+                assertThat(joining.join("g" + i, "member") == Errors.NONE).isEqualTo(i < 4_000);
+            });
+        }
     }
 }

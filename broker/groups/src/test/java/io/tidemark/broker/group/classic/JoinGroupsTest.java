@@ -9,6 +9,7 @@ import static io.tidemark.broker.group.classic.ClassicGroupsFixture.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.group.state.GroupSettings;
+import io.tidemark.sim.LevelCost;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
@@ -218,5 +219,10 @@ class JoinGroupsTest {
         fixture.join(request, 0);
         fixture.machine.passMs(0);
         assertThat(error(fixture.join(request, 0))).isEqualTo(Errors.GROUP_MAX_SIZE_REACHED);
+    }
+
+    @LevelCost.Check
+    void theCostOfAnUnusedMemberIdStaysLevel() {
+        LevelCost.require(PendingMembers.MAX, _ -> fixture.join(joining("", "range"), NEWEST_JOIN));
     }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.sim.LevelCost;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
@@ -129,5 +130,13 @@ class OffsetBudgetTest {
 
     private long bytes() {
         return offsets.runtime.newest().offsetBytes();
+    }
+
+    @LevelCost.Check
+    void theCostOfANewGroupsOffsetStaysLevel() {
+        LevelCost.require(2_000, i -> {
+            usePercent(i < 2_000 ? 0 : 100);
+            commit("g" + i, partition(0, 1, ""));
+        });
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  */
 final class DeadLetterCounts implements MetricSource {
     /** The maximum number of groups; then the counts that have not changed for the longest time are forgotten. */
-    private static final int MAX_GROUPS = 10_000;
+    static final int MAX_GROUPS = 10_000;
 
     private static final String PREFIX = "kafka_server_sharegroupmetrics_deadletterqueue";
 

@@ -6,6 +6,7 @@ import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.LevelCost;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -50,5 +51,10 @@ class DeadLetterCountsTest {
         assertThat(page()).contains("\"b\"");
         withTopic.remove("b");
         assertThat(page()).isEmpty();
+    }
+
+    @LevelCost.Check
+    void theCostOfANewGroupStaysLevel() {
+        LevelCost.require(DeadLetterCounts.MAX_GROUPS, i -> counts.written("g" + i, 1));
     }
 }

@@ -13,6 +13,7 @@ import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -374,5 +375,15 @@ class ShareStateMachineTest {
         log.log(SteppedMachine.Log.COMMITS);
         log.passMs(PRUNE_INTERVAL_MS);
         assertThat(log.newest().of(ID)).isNull();
+    }
+
+    @LevelCost.Check
+    void theCostOfANewStateStaysLevel() {
+        LevelCost.require(2_000, i -> {
+            if (i == 2_000)
+                budget.add(budget.limitBytes());
+            serve(new StateRequest.Initialize(new SharePartitionId("crew", TOPIC, i), 1, 0,
+                    GroupLeadership.UNKNOWN));
+        });
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.state.GroupLeadership;
 import io.tidemark.broker.share.state.StateRequest;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
@@ -145,5 +146,12 @@ class CoordinatorCallsTest {
         });
         submit("a", 1);
         assertThat(results).containsExactly("a1 COORDINATOR_NOT_AVAILABLE");
+    }
+
+    @LevelCost.Check
+    void theCostOfAPendingCallStaysLevel() {
+        StateRequest.Delete call = new StateRequest.Delete(new SharePartitionId("a", new Uuid(1, 1), 0),
+                GroupLeadership.UNKNOWN);
+        shard.run(() -> LevelCost.require(CoordinatorCalls.MAX_PENDING, _ -> calls.submit(call, _ -> {})));
     }
 }

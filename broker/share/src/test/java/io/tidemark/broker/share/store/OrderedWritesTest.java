@@ -7,6 +7,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.state.StateRequest;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
@@ -93,5 +94,11 @@ class OrderedWritesTest {
         PlayedCoordinators.Message third = next();
         shard.run(() -> third.respond(Errors.NONE));
         assertThat(results).containsExactly("10 NONE", "11 FENCED_LEADER_EPOCH", "12 NONE");
+    }
+
+    @LevelCost.Check
+    void theCostOfAWaitingWriteStaysLevel() {
+        shard.run(() -> LevelCost.require(OrderedWrites.MAX_WAITING,
+                i -> writes.write(ID, update(1, i, 0), _ -> {})));
     }
 }

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -70,12 +71,11 @@ public final class InterruptedTransactions {
 
     /** Applies a change of the metadata, after the replicas have got it. */
     public void onDelta(ClusterDelta delta) {
-        Set<Uuid> withHistory = delta.after().deletions().histories().keySet();
-        if (withHistory.isEmpty() && applied.isEmpty())
+        if (delta.after().deletions().histories().isEmpty() && applied.isEmpty())
             return;
         applied.keySet().removeIf(each -> !isLedHere(each));
         markerEnds.keySet().removeIf(each -> !isLedHere(each));
-        for (Uuid id : delta.deletionsChanged() ? withHistory : delta.topics().keySet()) {
+        for (Uuid id : Stream.concat(delta.histories(), delta.topics().keySet().stream()).toList()) {
             TopicImage topic = delta.after().topics().topic(id);
             if (topic == null || withMarkers(id) == null)
                 continue;

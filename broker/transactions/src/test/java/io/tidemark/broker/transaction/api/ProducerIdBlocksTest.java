@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
@@ -217,5 +218,10 @@ class ProducerIdBlocksTest {
             assertTrue(taken.size() > BLOCK, "seed " + seed);
             assertEquals(taken.size(), new HashSet<>(taken).size(), "seed " + seed);
         }
+    }
+
+    @LevelCost.Check
+    void theCostOfAWaitingRequestStaysLevel() {
+        LevelCost.require(ProducerIdBlocks.MAX_WAITING, _ -> takeIds(1));
     }
 }

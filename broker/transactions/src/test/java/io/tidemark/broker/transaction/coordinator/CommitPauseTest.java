@@ -2,6 +2,7 @@ package io.tidemark.broker.transaction.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.LevelCost;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.protocol.Errors;
@@ -61,5 +62,10 @@ class CommitPauseTest {
         it.log.end(Errors.NOT_COORDINATOR);
 
         assertThat(retried).isOne();
+    }
+
+    @LevelCost.Check
+    void theCostOfADeferredCommitStaysLevel() {
+        LevelCost.require(CommitPause.MAX_DEFERRED, _ -> pause.defers(() -> retried++));
     }
 }

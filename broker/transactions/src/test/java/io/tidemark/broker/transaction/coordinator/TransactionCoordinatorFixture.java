@@ -44,7 +44,7 @@ final class TransactionCoordinatorFixture {
     final MemoryBudgets budgets = new MemoryBudgets(_ -> BUDGET_BYTES);
     ClusterImage image = ClusterImage.EMPTY;
     final DeletedTopicMarkers deletedTopics = new DeletedTopicMarkers(() -> image, (_, _) -> {});
-    private final TransactionStateMachine machine;
+    final TransactionStateMachine machine;
     private long producerIds = 1_000;
 
     /** Whether there are new producer ids for timed-out transactions. */

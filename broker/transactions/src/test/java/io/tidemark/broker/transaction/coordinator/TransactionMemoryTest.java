@@ -12,10 +12,12 @@ import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import io.tidemark.common.port.StateKind;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.LiveHeap;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -110,5 +112,18 @@ class TransactionMemoryTest {
                 List.of(new TopicPartition("orders-" + number % 10, 0),
                         new TopicPartition("bills-" + number % 10, 0)),
                 (short) 2, 0);
+    }
+
+    @LevelCost.Check
+    void theCostOfANewIdStaysLevel() {
+        LevelCost.require(2_000, i -> {
+            if (i == 2_000)
+                fixture.budgets.of(StateKind.TRANSACTIONS).add(TransactionCoordinatorFixture.BUDGET_BYTES);
+            InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId("id" + i)
+                    .setTransactionTimeoutMs(1_000);
+            fixture.log
+                    .step(step -> fixture.machine.initProducerIdRequests().init(request, i, step, _ -> {}));
+        });
+        assertThat(fixture.log.newest().ids()).hasSize(2_000);
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.broker.transaction.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
@@ -224,5 +225,10 @@ class ShardTransactionVerifierTest {
         assertThat(results).containsExactly("b PRODUCER_FENCED");
         answer(Errors.NONE);
         assertThat(results).containsExactly("b PRODUCER_FENCED", "again NONE");
+    }
+
+    @LevelCost.Check
+    void theCostOfAPendingWriteStaysLevel() {
+        LevelCost.require(ShardTransactionVerifier.MAX_WAITING, _ -> enter("waits"));
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.common.metadata.image;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.AclRemoved;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * The SCRAM credentials, the ACLs and the delegation tokens of the cluster.
@@ -18,10 +20,31 @@ import org.pcollections.TreePMap;
  * @param scram credentials, by user and mechanism
  * @param aclsById access rules, by id
  * @param tokens delegation tokens, by id
+ * @param digests an index of the tokens
  */
 public record AccessImage(TreePMap<ScramKey, ScramCredentialChanged> scram,
-        TreePMap<Uuid, AclAdded> aclsById, TreePMap<String, DelegationTokenChanged> tokens) {
-    static final AccessImage EMPTY = new AccessImage(TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
+        TreePMap<Uuid, AclAdded> aclsById, TreePMap<String, DelegationTokenChanged> tokens,
+        TreePSet<TokenDigest> digests) {
+    static final AccessImage EMPTY = new AccessImage(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(),
+            TreePSet.empty());
+
+    public record TokenDigest(ByteString digest, String tokenId) implements Comparable<TokenDigest> {
+        TokenDigest(DelegationTokenChanged token) {
+            this(token.getHmacDigest(), token.getTokenId());
+        }
+
+        @Override
+        public int compareTo(TokenDigest other) {
+            int byDigest = ByteString.unsignedLexicographicalComparator().compare(digest, other.digest);
+            return byDigest == 0 ? tokenId.compareTo(other.tokenId) : byDigest;
+        }
+    }
+
+    /** The token whose HMAC has this digest; null if there is none. */
+    public @Nullable DelegationTokenChanged token(ByteString hmacDigest) {
+        TokenDigest next = digests.ceiling(new TokenDigest(hmacDigest, ""));
+        return next != null && next.digest().equals(hmacDigest) ? tokens.get(next.tokenId()) : null;
+    }
 
     public @Nullable ScramCredentialChanged credential(ScramKey key) {
         return scram.get(key);
@@ -36,14 +59,14 @@ public record AccessImage(TreePMap<ScramKey, ScramCredentialChanged> scram,
         if (event.getIterations() <= 0 || event.getSalt().isEmpty() || event.getStoredKey().isEmpty()
                 || event.getServerKey().isEmpty())
             throw new IllegalArgumentException("the SCRAM credential of " + key + " is not complete");
-        return new AccessImage(scram.plus(key, event), aclsById, tokens);
+        return new AccessImage(scram.plus(key, event), aclsById, tokens, digests);
     }
 
     AccessImage removed(ScramKey key, ScramCredentialRemoved event) {
         if (!scram.containsKey(key))
             throw new ContradictingRecord(
                     "the SCRAM credential of " + event.getUser() + " was removed, but does not exist");
-        return new AccessImage(scram.minus(key), aclsById, tokens);
+        return new AccessImage(scram.minus(key), aclsById, tokens, digests);
     }
 
     AccessImage added(AclAdded event) {
@@ -52,27 +75,34 @@ public record AccessImage(TreePMap<ScramKey, ScramCredentialChanged> scram,
             throw new IllegalArgumentException("access rule " + id + " is not complete");
         if (aclsById.containsKey(id))
             throw new ContradictingRecord("access rule " + id + " was added, but already exists");
-        return new AccessImage(scram, aclsById.plus(id, event), tokens);
+        return new AccessImage(scram, aclsById.plus(id, event), tokens, digests);
     }
 
     AccessImage removed(AclRemoved event) {
         Uuid id = UuidValues.toUuid(event.getId());
         if (!aclsById.containsKey(id))
             throw new ContradictingRecord("access rule " + id + " was removed, but does not exist");
-        return new AccessImage(scram, aclsById.minus(id), tokens);
+        return new AccessImage(scram, aclsById.minus(id), tokens, digests);
     }
 
     AccessImage changed(DelegationTokenChanged event) {
         if (event.getTokenId().isEmpty() || event.getOwner().isEmpty() || event.getHmacDigest().isEmpty())
             throw new IllegalArgumentException("delegation token " + event.getTokenId() + " is not complete");
-        return new AccessImage(scram, aclsById, tokens.plus(event.getTokenId(), event));
+        return new AccessImage(scram, aclsById, tokens.plus(event.getTokenId(), event),
+                digestsWithout(event.getTokenId()).plus(new TokenDigest(event)));
     }
 
     AccessImage removed(DelegationTokenRemoved event) {
         if (!tokens.containsKey(event.getTokenId()))
             throw new ContradictingRecord(
                     "delegation token " + event.getTokenId() + " was removed, but does not exist");
-        return new AccessImage(scram, aclsById, tokens.minus(event.getTokenId()));
+        return new AccessImage(scram, aclsById, tokens.minus(event.getTokenId()),
+                digestsWithout(event.getTokenId()));
+    }
+
+    private TreePSet<TokenDigest> digestsWithout(String tokenId) {
+        DelegationTokenChanged token = tokens.get(tokenId);
+        return token == null ? digests : digests.minus(new TokenDigest(token));
     }
 
     /** Omits the keys, since this text is logged. */

@@ -15,6 +15,7 @@ final class ChangedKeys {
     final Set<Uuid> acls = new HashSet<>();
     final Set<String> tokens = new HashSet<>();
     final Set<String> features = new HashSet<>();
+    final Set<Uuid> histories = new HashSet<>();
     boolean producerIds;
     boolean quorum;
     boolean mirrors;
@@ -28,6 +29,8 @@ final class ChangedKeys {
         collect(before.access().aclsById(), after.access().aclsById(), changed.acls);
         collect(before.access().tokens(), after.access().tokens(), changed.tokens);
         collect(before.features().byName(), after.features().byName(), changed.features);
+        collect(before.deletions().histories(), after.deletions().histories(), changed.histories);
+        collect(before.deletions().purged(), after.deletions().purged(), changed.histories);
         changed.producerIds = !before.producerIds().equals(after.producerIds());
         changed.quorum = !before.quorum().equals(after.quorum());
         changed.mirrors = !before.mirrors().equals(after.mirrors());
@@ -47,6 +50,7 @@ final class ChangedKeys {
 
     boolean isEmpty() {
         return brokers.isEmpty() && configs.isEmpty() && quotas.isEmpty() && scram.isEmpty() && acls.isEmpty()
-                && tokens.isEmpty() && features.isEmpty() && !producerIds && !quorum && !mirrors;
+                && tokens.isEmpty() && features.isEmpty() && histories.isEmpty() && !producerIds && !quorum
+                && !mirrors;
     }
 }

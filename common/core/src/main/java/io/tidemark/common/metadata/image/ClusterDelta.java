@@ -9,7 +9,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -103,11 +105,15 @@ public final class ClusterDelta {
         return before.deletions() != after.deletions();
     }
 
+    /** The topics whose {@linkplain DeletionsImage#history history} has begun or changed, and still exists. */
+    public Stream<Uuid> histories() {
+        return changed.histories.stream().filter(id -> after.deletions().history(id) != null).sorted();
+    }
+
     /** The topics that were kept before, and are purged now. */
     public List<KeptTopic> purgedTopics() {
-        return !deletionsChanged() ? List.of()
-                : before.deletions().keptById().values().stream()
-                        .filter(each -> after.deletions().isPurged(each.id())).toList();
+        return histories().filter(after.deletions()::isPurged).map(before.deletions()::kept)
+                .filter(Objects::nonNull).toList();
     }
 
     /**

@@ -8,10 +8,10 @@ import io.tidemark.common.metadata.record.TopicPurged;
 import io.tidemark.common.metadata.record.TopicUndeleted;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -24,14 +24,19 @@ import org.pcollections.TreePSet;
  * @param histories the deletions of these topics, and of those that were undeleted
  * @param idsByFormerName an index of the histories; no set is empty
  * @param purged the histories of the last topics that were purged: the evidence for deleting their logs
+ * @param keptByTime an index of the kept topics, by their deletions
+ * @param purgedByTime an index of the purged topics, by their purges
+ * @param keptPartitions the number of partitions of all kept topics
+ * @param markers the number of transaction markers in all histories
  */
 public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, TopicHistory> histories,
-        TreePMap<String, TreePSet<Uuid>> idsByFormerName, TreePMap<Uuid, TopicHistory> purged) {
+        TreePMap<String, TreePSet<Uuid>> idsByFormerName, TreePMap<Uuid, TopicHistory> purged,
+        TopicsByTime keptByTime, TopicsByTime purgedByTime, int keptPartitions, int markers) {
     public static final DeletionsImage EMPTY = new DeletionsImage(TreePMap.empty(), TreePMap.empty(),
-            TreePMap.empty(), TreePMap.empty());
+            TreePMap.empty(), TreePMap.empty(), TopicsByTime.EMPTY, TopicsByTime.EMPTY, 0, 0);
 
     /** Both bounds are part of the format: all nodes must forget the same entries. */
-    static final int MAX_PURGED = 5_000;
+    public static final int MAX_PURGED = 5_000;
     public static final int MAX_DELETIONS_OF_A_TOPIC = 16;
 
     /** The most transaction markers of all histories together. */
@@ -43,7 +48,12 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
 
     /** All kept topics, the oldest deletion first. */
     public List<KeptTopic> kept() {
-        return keptById.values().stream().sorted(Comparator.comparingLong(KeptTopic::deletedAtMs)).toList();
+        return oldestKept().toList();
+    }
+
+    /** As {@link #kept()}, but lazy. */
+    public Stream<KeptTopic> oldestKept() {
+        return keptByTime.stream().map(id -> Objects.requireNonNull(kept(id)));
     }
 
     public boolean isKept(Uuid id) {
@@ -84,8 +94,11 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
     }
 
     public boolean hasRoomForMarkers() {
-        return histories.values().stream().flatMap(each -> each.getDeletionsList().stream())
-                .mapToInt(PastDeletion::getMarkersCount).sum() < MAX_MARKERS;
+        return markers < MAX_MARKERS;
+    }
+
+    private static int markersIn(TopicHistory history) {
+        return history.getDeletionsList().stream().mapToInt(PastDeletion::getMarkersCount).sum();
     }
 
     DeletionsImage keep(KeptTopic topic) {
@@ -96,7 +109,8 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
                         .setLeaderEpoch(topic.leaderEpoch()));
         if (history.getDeletionsCount() > MAX_DELETIONS_OF_A_TOPIC)
             history.removeDeletions(0);
-        return withKept(keptById.plus(topic.id(), topic)).with(history.build());
+        return withKept(keptById.plus(topic.id(), topic), keptByTime.plus(topic.deletedAtMs(), topic.id()),
+                keptPartitions + topic.topic().partitions().size()).with(history.build());
     }
 
     KeptTopic requireKept(UuidValue id) {
@@ -117,16 +131,15 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
     DeletionsImage undeleted(TopicUndeleted event) {
         TopicHistory.Builder history = requireHistory(event.getTopicId());
         history.getDeletionsBuilderList().getLast().setUndeletedAtMs(event.getAtMs());
-        return withKept(keptById.minus(UuidValues.toUuid(event.getTopicId()))).with(history.build());
+        return withoutKept(UuidValues.toUuid(event.getTopicId())).with(history.build());
     }
 
     DeletionsImage purge(TopicPurged event) {
         TopicHistory.Builder history = requireHistory(event.getTopicId()).setPurge(event);
         history.getDeletionsBuilderList().forEach(PastDeletion.Builder::clearMarkers);
-        DeletionsImage rest = withKept(keptById.minus(UuidValues.toUuid(event.getTopicId())));
+        DeletionsImage rest = withoutKept(UuidValues.toUuid(event.getTopicId()));
         if (purged.size() >= MAX_PURGED)
-            rest = rest.without(Collections.min(purged.entrySet(),
-                    Comparator.comparingLong(each -> each.getValue().getPurge().getAtMs())).getKey());
+            rest = rest.without(purgedByTime.first());
         return rest.with(history.build());
     }
 
@@ -149,7 +162,7 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         TreePMap<Uuid, KeptTopic> all = keptById;
         for (KeptTopic each : keptById.values())
             all = all.plus(each.id(), each.suspected(event));
-        return withKept(all);
+        return withKept(all, keptByTime, keptPartitions);
     }
 
     DeletionsImage marked(MarkerKept event) {
@@ -167,25 +180,49 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
             throw new IllegalArgumentException("the history of topic " + id + " has no deletion");
         DeletionsImage rest = without(id);
         if (history.hasPurge())
-            return new DeletionsImage(keptById, rest.histories, rest.idsByFormerName,
-                    purged.plus(id, history));
+            return rest.withPurged(rest.purged.plus(id, history),
+                    rest.purgedByTime.plus(history.getPurge().getAtMs(), id));
         TreePMap<String, TreePSet<Uuid>> index = rest.idsByFormerName;
         for (PastDeletion each : history.getDeletionsList())
             index = index.plus(each.getName(), index.getOrDefault(each.getName(), TreePSet.empty()).plus(id));
-        return new DeletionsImage(keptById, histories.plus(id, history), index, rest.purged);
+        return rest.withHistories(histories.plus(id, history), index, rest.markers + markersIn(history));
     }
 
     private DeletionsImage without(Uuid id) {
+        TopicHistory history = history(id);
+        if (history == null)
+            return this;
+        if (history.hasPurge())
+            return withPurged(purged.minus(id), purgedByTime.minus(history.getPurge().getAtMs(), id));
         TreePMap<String, TreePSet<Uuid>> index = idsByFormerName;
-        for (PastDeletion each : of(id)) {
+        for (PastDeletion each : history.getDeletionsList()) {
             TreePSet<Uuid> left = index.getOrDefault(each.getName(), TreePSet.empty()).minus(id);
             index = left.isEmpty() ? index.minus(each.getName()) : index.plus(each.getName(), left);
         }
-        return new DeletionsImage(keptById, histories.minus(id), index, purged.minus(id));
+        return withHistories(histories.minus(id), index, markers - markersIn(history));
     }
 
-    private DeletionsImage withKept(TreePMap<Uuid, KeptTopic> topics) {
-        return new DeletionsImage(topics, histories, idsByFormerName, purged);
+    private DeletionsImage withoutKept(Uuid id) {
+        KeptTopic topic = kept(id);
+        return topic == null ? this
+                : withKept(keptById.minus(id), keptByTime.minus(topic.deletedAtMs(), id),
+                        keptPartitions - topic.topic().partitions().size());
+    }
+
+    private DeletionsImage withKept(TreePMap<Uuid, KeptTopic> byId, TopicsByTime byTime, int partitions) {
+        return new DeletionsImage(byId, histories, idsByFormerName, purged, byTime, purgedByTime, partitions,
+                markers);
+    }
+
+    private DeletionsImage withHistories(TreePMap<Uuid, TopicHistory> byId,
+            TreePMap<String, TreePSet<Uuid>> byName, int markerCount) {
+        return new DeletionsImage(keptById, byId, byName, purged, keptByTime, purgedByTime, keptPartitions,
+                markerCount);
+    }
+
+    private DeletionsImage withPurged(TreePMap<Uuid, TopicHistory> byId, TopicsByTime byTime) {
+        return new DeletionsImage(keptById, histories, idsByFormerName, byId, keptByTime, byTime,
+                keptPartitions, markers);
     }
 
     @Override

@@ -146,10 +146,12 @@ public final class ImageReplay {
             case TOPIC_KEPT -> kept(record.getTopicKept());
             case TOPIC_UNDELETED -> undeleted(record.getTopicUndeleted());
             case TOPIC_PURGED -> purged(record.getTopicPurged());
-            case TOPIC_HISTORY -> deletions = deletions.with(record.getTopicHistory());
+            case TOPIC_HISTORY ->
+                history(record.getTopicHistory().getTopicId(), deletions.with(record.getTopicHistory()));
             case KEPT_REPLICAS_SUSPECTED ->
                 deletions = deletions.suspected(record.getKeptReplicasSuspected());
-            case MARKER_KEPT -> deletions = deletions.marked(record.getMarkerKept());
+            case MARKER_KEPT ->
+                history(record.getMarkerKept().getTopicId(), deletions.marked(record.getMarkerKept()));
             case BROKER_REGISTERED -> registered(record.getBrokerRegistered());
             case BROKER_FENCED -> fenced(record.getBrokerFenced());
             case BROKER_UNFENCED -> unfenced(record.getBrokerUnfenced());
@@ -245,21 +247,21 @@ public final class ImageReplay {
 
     private void deleted(TopicDeleted event) {
         TopicImage topic = topics.deleted(event.getTopicId());
-        deletions = deletions.deleted(topic.id());
+        history(event.getTopicId(), deletions.deleted(topic.id()));
         dropSettings(topic);
     }
 
     private void kept(TopicKept event) {
         TopicImage topic = topics.deleted(event.getTopicId());
-        deletions = deletions
-                .keep(new KeptTopic(topic, configs.of(ConfigResource.topic(topic.name())), event));
+        history(event.getTopicId(),
+                deletions.keep(new KeptTopic(topic, configs.of(ConfigResource.topic(topic.name())), event)));
         dropSettings(topic);
     }
 
     private void undeleted(TopicUndeleted event) {
         KeptTopic kept = deletions.requireKept(event.getTopicId());
         topics.undeleted(kept.topic(), event.getName());
-        deletions = deletions.undeleted(event);
+        history(event.getTopicId(), deletions.undeleted(event));
         if (!kept.config().isEmpty()) {
             ConfigResource resource = ConfigResource.topic(event.getName());
             configs = configs.changed(resource, kept.config().toRecord(resource));
@@ -269,7 +271,12 @@ public final class ImageReplay {
 
     private void purged(TopicPurged event) {
         deletions.requireKept(event.getTopicId());
-        deletions = deletions.purge(event);
+        history(event.getTopicId(), deletions.purge(event));
+    }
+
+    private void history(UuidValue topicId, DeletionsImage with) {
+        deletions = with;
+        changed.histories.add(UuidValues.toUuid(topicId));
     }
 
     private void dropSettings(TopicImage topic) {

@@ -7,9 +7,15 @@ import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.KeptReplicasSuspected;
 import io.tidemark.common.metadata.record.MarkerKept;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.sim.LevelCost;
+import io.tidemark.sim.SeededRandomness;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -89,5 +95,33 @@ class DeletionsImageTest {
         assertThat(image.deletions().idsByFormerName()).hasSize(DeletionsImage.MAX_DELETIONS_OF_A_TOPIC);
         assertThat(image.deletions().purged()).hasSize(DeletionsImage.MAX_PURGED)
                 .doesNotContainKey(new Uuid(2, 0));
+    }
+
+    @LevelCost.Check
+    void theCostOfAPurgeStaysLevel() {
+        AtomicReference<ClusterImage> image = new AtomicReference<>(LIVE);
+        LevelCost.require(DeletionsImage.MAX_PURGED, i -> {
+            Uuid id = new Uuid(2, i);
+            image.set(image.get().replay(List.of(Events.topic(id, "scratch"), Events.topicKept(id, i),
+                    Events.topicPurged(id, i)), LIVE.endOffset()).after());
+        });
+    }
+
+    /** Nodes of all releases must forget the same entries. */
+    @Test
+    void theEarliestPurgeIsForgottenFirstAndOfSimultaneousOnesTheLeastId() {
+        SeededRandomness random = new SeededRandomness(1);
+        ClusterImage image = LIVE;
+        for (int i = 0; i < DeletionsImage.MAX_PURGED + 100; i++) {
+            Map<Uuid, TopicHistory> before = image.deletions().purged();
+            Uuid id = new Uuid(random.nextLong(), i);
+            image = image.replay(Events.topic(id, "scratch")).replay(Events.topicKept(id, 0))
+                    .replay(Events.topicPurged(id, random.nextInt(200)));
+            if (before.size() == DeletionsImage.MAX_PURGED) {
+                Uuid oldest = Collections.min(before.entrySet(),
+                        Comparator.comparingLong(each -> each.getValue().getPurge().getAtMs())).getKey();
+                assertThat(image.deletions().isPurged(oldest)).isFalse();
+            }
+        }
     }
 }

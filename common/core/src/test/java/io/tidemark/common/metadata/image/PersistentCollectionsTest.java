@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SeededRandomness;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,5 +102,11 @@ class PersistentCollectionsTest {
         return PartitionReplay.created(
                 Events.partition(new Uuid(1, 1), 0, 1).setPartitionEpoch(epoch).build(),
                 new ListInterner());
+    }
+
+    @LevelCost.Check
+    void theCostOfSharingAListStaysLevel() {
+        ListInterner interner = new ListInterner();
+        LevelCost.require(ListInterner.MAX_SHARED, i -> interner.brokers(1, _ -> i));
     }
 }

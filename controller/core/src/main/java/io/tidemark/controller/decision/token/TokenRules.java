@@ -1,6 +1,5 @@
 package io.tidemark.controller.decision.token;
 
-import com.google.protobuf.ByteString;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -9,7 +8,6 @@ import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.common.metadata.record.DelegationTokenRemoved;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.sasl.TokenSecret;
-import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +26,7 @@ final class TokenRules {
 
     /** Returns the token with that HMAC; null if there is none. */
     static @Nullable DelegationTokenChanged find(ClusterImage image, byte[] hmac) {
-        ByteString digest = TokenSecret.digest(hmac);
-        Optional<DelegationTokenChanged> found = image.access().tokens().values().stream()
-                .filter(each -> each.getHmacDigest().equals(digest)).findFirst();
-        return found.orElse(null);
+        return image.access().token(TokenSecret.digest(hmac));
     }
 
     /** Returns whether a principal may renew and expire the token. */

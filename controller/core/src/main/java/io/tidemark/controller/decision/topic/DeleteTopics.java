@@ -15,12 +15,11 @@ import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.config.DeletionProtection;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
@@ -47,21 +46,15 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
     @Override
     public ControllerResult<DeleteTopicsResponseData> decide(ClusterImage image,
             DeleteTopicsRequestData request, DecisionContext context) {
-        List<Resolved> all = resolve(image, request);
-        Map<Object, Integer> times = new HashMap<>();
-        all.forEach(each -> times.merge(identity(each), 1, Integer::sum));
+        Map<Object, List<Resolved>> byTopic = resolve(image, request).stream()
+                .collect(Collectors.groupingBy(DeleteTopics::identity, LinkedHashMap::new,
+                        Collectors.toList()));
         BoundedBatch batch = new BoundedBatch();
         TopicConfigs configs = new TopicConfigs(image, context);
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
-        Set<Object> reported = new HashSet<>();
-        for (Resolved each : all) {
-            Object identity = identity(each);
-            if (times.getOrDefault(identity, 0) == 1)
-                response.responses().add(answer(each, delete(image, each, configs, context, batch)));
-            else if (reported.add(identity))
-                response.responses().add(repeated(all.stream()
-                        .filter(other -> identity(other).equals(identity)).toList()));
-        }
+        for (List<Resolved> same : byTopic.values())
+            response.responses().add(same.size() > 1 ? repeated(same)
+                    : answer(same.getFirst(), delete(image, same.getFirst(), configs, context, batch)));
         return new ControllerResult<>(TopicPurges.withPurges(image, batch.records(), context), response);
     }
 

@@ -21,6 +21,7 @@ import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Sweep;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -81,11 +82,12 @@ public final class TopicPurges implements Sweep {
         DynamicBrokerConfig settings = settings(image, context.config());
         long retentionMs = settings.currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS);
         int maxCount = settings.currentValue(ReplicationKeys.DELETED_TOPIC_MAX_COUNT);
-        List<KeptTopic> kept = image.deletions().kept();
-        int partitions = kept.stream().mapToInt(each -> each.topic().partitions().size()).sum();
+        Iterator<KeptTopic> kept = image.deletions().oldestKept().limit(MAX_PURGES).iterator();
+        int partitions = image.deletions().keptPartitions();
         List<MetadataRecord> purges = new ArrayList<>();
-        for (KeptTopic oldest : kept.subList(0, Math.min(kept.size(), MAX_PURGES))) {
-            int count = kept.size() - purges.size();
+        while (kept.hasNext()) {
+            KeptTopic oldest = kept.next();
+            int count = image.deletions().keptById().size() - purges.size();
             String reason;
             if (agreedMs - oldest.deletedAtMs() >= retentionMs)
                 reason = "deleted.topic.retention.ms has passed";

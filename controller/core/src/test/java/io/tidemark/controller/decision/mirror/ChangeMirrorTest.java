@@ -40,6 +40,7 @@ import io.tidemark.controller.decision.access.CreateAcls;
 import io.tidemark.controller.decision.config.IncrementalAlterConfigs;
 import io.tidemark.controller.decision.topic.CreatePartitions;
 import io.tidemark.controller.decision.topic.DeleteTopics;
+import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -472,5 +473,17 @@ class ChangeMirrorTest {
                 .setOperation(AclOperation.READ.code())
                 .setPermissionType((allows ? AclPermissionType.ALLOW : AclPermissionType.DENY).code())
                 .build();
+    }
+
+    @LevelCost.Check
+    void theCostOfRememberingADeletedTopicStaysLevel() {
+        accept(promote(false, "a", "b"));
+        LevelCost.require(DeleteTopics.MAX_MOVED_TOPICS, i -> {
+            if (i < DeleteTopics.MAX_MOVED_TOPICS)
+                image = image.replay(Events.moved("m", "t" + i, true));
+            else
+                delete("a");
+        });
+        assertThat(delete("a")).containsExactly(Errors.POLICY_VIOLATION);
     }
 }

@@ -10,9 +10,11 @@ import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.StepSize;
+import io.tidemark.sim.LevelCost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
@@ -163,5 +165,19 @@ class DelegationTokenDecisionsTest {
 
     private static Errors error(short code) {
         return Errors.forCode(code);
+    }
+
+    @LevelCost.Check
+    void theCostOfCreatingAndFindingATokenStaysLevel() {
+        DecisionContext context = context(ALICE, SECRET);
+        AtomicReference<ClusterImage> image = new AtomicReference<>(LEVEL_2);
+        LevelCost.require(CreateDelegationToken.MAX_TOKENS, i -> {
+            var created = new CreateDelegationToken().decide(image.get(),
+                    new CreateDelegationTokenRequestData(), context);
+            if (!created.records().isEmpty())
+                image.set(after(image.get(), created));
+            assertThat(TokenRules.find(image.get(), created.response().hmac()) != null)
+                    .isEqualTo(i < CreateDelegationToken.MAX_TOKENS);
+        });
     }
 }

@@ -25,6 +25,7 @@ import io.tidemark.controller.decision.Sweep;
 import io.tidemark.controller.decision.partition.RegisterBrokerSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
 import io.tidemark.controller.decision.partition.UnregisterBrokerSweep;
+import io.tidemark.sim.LevelCost;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -253,5 +254,27 @@ class ChangeDeletedTopicTest {
         change(request().setMarker(marker.setProducerId(8)));
         assertThat(image.deletions().of(id).getLast().getMarkersCount())
                 .isEqualTo(DeletionsImage.MAX_MARKERS);
+    }
+
+    @LevelCost.Check
+    void theCostOfADeletionStaysLevel() {
+        setForAll("deleted.topic.max.count", 10_000);
+        LevelCost.require(10_000, i -> {
+            image = image.replay(Events.topic(new Uuid(99, i), "scratch"));
+            delete("scratch");
+        });
+        assertThat(image.deletions().kept()).hasSize(10_000);
+    }
+
+    @LevelCost.Check
+    void theCostOfAMarkerDoesNotGrowWithThoseOfOtherTopics() {
+        LevelCost.require(DeletionsImage.MAX_MARKERS, i -> {
+            Uuid deleted = new Uuid(99, i / 5 % 10_000);
+            if (!image.deletions().isKept(deleted))
+                image = image.replay(Events.topic(deleted, "scratch")).replay(Events.topicKept(deleted, i));
+            change(request().setMarker(MarkerKept.newBuilder().setTopicId(UuidValues.of(deleted))
+                    .setName("scratch").setProducerId(i)));
+        });
+        assertThat(image.deletions().hasRoomForMarkers()).isFalse();
     }
 }

@@ -447,7 +447,11 @@ public final class TestBroker implements AutoCloseable {
     }
 
     public int port() {
-        return network.listeners().getFirst().listener().port();
+        return port(0);
+    }
+
+    public int port(int listener) {
+        return network.listeners().get(listener).listener().port();
     }
 
     public RawClient connect() throws IOException {

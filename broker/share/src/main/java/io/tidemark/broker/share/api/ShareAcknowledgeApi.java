@@ -13,8 +13,8 @@ import io.tidemark.broker.api.LeaderHints;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.SharePartitions;
-import io.tidemark.broker.share.session.ConnectionShareSessions;
 import io.tidemark.broker.share.session.ShareSession;
+import io.tidemark.broker.share.session.ShareSessionKey;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.common.access.AccessRight;
@@ -91,23 +91,20 @@ public final class ShareAcknowledgeApi
         else if (body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH)
             responder.respond(refusal(Errors.INVALID_SHARE_SESSION_EPOCH));
         else
-            handle(request, groupId, memberId, responder);
+            sessions.serve(request.connection(), new ShareSessionKey(request.principal(), groupId, memberId),
+                    body.shareSessionEpoch(), session -> handle(request, session, responder),
+                    error -> responder.respond(refusal(error)));
     }
 
-    private void handle(ApiRequest<ShareAcknowledgeRequestData> request, String groupId, String memberId,
+    private void handle(ApiRequest<ShareAcknowledgeRequestData> request, ShareSession session,
             Responder<ShareAcknowledgeResponseData> responder) {
         ShareAcknowledgeRequestData body = request.body();
-        ConnectionShareSessions own = sessions.of(request.connection());
-        ConnectionShareSessions.SessionLookup found = own.find(groupId, memberId, body.shareSessionEpoch());
-        ShareSession session = found.session();
-        if (session == null) {
-            responder.respond(refusal(found.error()));
-            return;
-        }
-        new ShareAcknowledgements(partitions).apply(session.id(), requested(groupId, body),
+        new ShareAcknowledgements(partitions).apply(session.id(), requested(session.groupId(), body),
                 results -> responder.respond(response(request, results)));
         if (body.shareSessionEpoch() == ShareRequestMetadata.FINAL_EPOCH)
-            own.end(groupId, memberId);
+            session.end();
+        else
+            session.onAcknowledged();
     }
 
     private static ShareAcknowledgeResponseData refusal(Errors error) {

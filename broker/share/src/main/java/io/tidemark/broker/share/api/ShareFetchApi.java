@@ -11,9 +11,9 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.broker.share.session.ConnectionShareSessions;
-import io.tidemark.broker.share.session.ConnectionShareSessions.SessionLookup;
 import io.tidemark.broker.share.session.RunningShareFetch;
 import io.tidemark.broker.share.session.ShareSession;
+import io.tidemark.broker.share.session.ShareSessionKey;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -22,6 +22,8 @@ import io.tidemark.common.port.Countdown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -99,17 +101,24 @@ public final class ShareFetchApi
             responder.respond(refusal(Errors.INVALID_REQUEST));
             return;
         }
-        ConnectionShareSessions own = sessions.of(request.connection());
-        rights.resolve(request, () -> topics(body, own.topicIds(groupId, memberId)),
-                request.connection().hold(responder, mayRead -> {
-                    SessionLookup found = body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH
-                            ? own.begin(groupId, memberId)
-                            : own.find(groupId, memberId, body.shareSessionEpoch());
-                    if (found.session() == null)
-                        responder.respond(refusal(found.error()));
-                    else
-                        handle(request, own, found.session(), mayRead.orElse(_ -> false), responder);
-                }));
+        serve(request, new ShareSessionKey(request.principal(), groupId, memberId), responder);
+    }
+
+    /** Finds the client's rights to the topics, and then handles the request on the shard of its session. */
+    private void serve(ApiRequest<ShareFetchRequestData> request, ShareSessionKey key,
+            Responder<ShareFetchResponseData> responder) {
+        ClientConnection connection = request.connection();
+        ConnectionShareSessions own = sessions.of(connection);
+        int epoch = request.body().shareSessionEpoch();
+        Consumer<Predicate<String>> resume = connection.hold(responder,
+                mayRead -> sessions.serve(connection, key, epoch,
+                        session -> handle(request, own, session, mayRead, responder),
+                        error -> responder.respond(refusal(error))));
+        Consumer<Optional<Predicate<String>>> resolved = mayRead -> connection.shard()
+                .dispatch(() -> resume.accept(mayRead.orElse(_ -> false)), responder::closeConnection);
+        sessions.readTopicIds(key, epoch,
+                ofSession -> rights.resolve(request, () -> topics(request.body(), ofSession), resolved),
+                responder::closeConnection);
     }
 
     /** Returns the names of the topics in a request and in its session. */
@@ -124,7 +133,7 @@ public final class ShareFetchApi
         List<AcknowledgementBatches> acknowledged = acknowledged(body, session);
         SessionPartitions named = new SessionPartitions(session.inTurn(), partitions, mayRead);
         if (named.unknownCount() > MAX_UNKNOWN_PARTITIONS || !session.tryCharge()) {
-            own.end(session.groupId(), String.valueOf(body.memberId()));
+            session.end();
             responder.respond(refusal(Errors.SHARE_SESSION_LIMIT_REACHED));
             return;
         }
@@ -136,7 +145,7 @@ public final class ShareFetchApi
             pending.countDown();
         });
         if (body.shareSessionEpoch() == ShareRequestMetadata.FINAL_EPOCH) {
-            own.end(session.groupId(), String.valueOf(body.memberId()));
+            session.end();
             pending.countDown();
             return;
         }
@@ -202,8 +211,7 @@ public final class ShareFetchApi
         RunningShareFetch.Limits limits = new RunningShareFetch.Limits(Math.max(0, body.maxRecords()),
                 body.shareAcquireMode() == RECORD_LIMIT, Math.max(1, body.batchSize()),
                 Math.min(body.minBytes(), atMost), atMost, body.maxWaitMs());
-        own.start(new RunningShareFetch(request.connection().shard(), partitions, session, named.readable(),
-                limits,
+        own.start(new RunningShareFetch(partitions, session, named.readable(), limits,
                 taken -> {
                     answer.taken(taken);
                     pending.countDown();

@@ -96,7 +96,7 @@ public final class ShareService implements BrokerService {
 
     @Override
     public List<MetricSource> metrics() {
-        return List.of(deadLetters.metrics());
+        return List.of(deadLetters.metrics(), sessions);
     }
 
     @Override

@@ -73,6 +73,11 @@ public final class SharePartitions {
         return host.isHandedOver(partition);
     }
 
+    /** As {@link MetadataCache#isReplacedWhileStuck}. */
+    public boolean isReplacedWhileStuck() {
+        return images.isReplacedWhileStuck();
+    }
+
     /** Returns the share partitions of the shard that owns a partition. */
     public ShardSharePartitions of(TopicIdPartition partition) {
         ShardSharePartitions found = byShard.get(host.of(partition.topicPartition()));

@@ -27,7 +27,7 @@ import org.apache.kafka.common.TopicIdPartition;
  * <p>While last deliveries are due, each round first collects the {@link SessionHoldings} from all shards. Other
  * fetches do without that.
  *
- * <p>Owned by the shard of its connection.
+ * <p>Owned by the shard of its session.
  */
 public final class RunningShareFetch {
     /** The limits that the client has set. */
@@ -60,14 +60,13 @@ public final class RunningShareFetch {
     /**
      * Creates a fetch.
      *
-     * @param shard the connection's
      * @param wanted the partitions, in the order in which they are asked
      * @param callback called once with what was found, which it takes over
      */
-    public RunningShareFetch(Shard shard, SharePartitions partitions, ShareSession session,
+    public RunningShareFetch(SharePartitions partitions, ShareSession session,
             List<TopicIdPartition> wanted, Limits limits,
             Consumer<Map<TopicIdPartition, TakenRecords>> callback) {
-        this.shard = shard;
+        this.shard = session.shard();
         this.session = session;
         this.limits = limits;
         this.callback = callback;
@@ -80,7 +79,19 @@ public final class RunningShareFetch {
         isLast = limits.maxWaitMs() <= 0 || parts.isEmpty();
         if (!isLast)
             timer = shard.schedule(limits.maxWaitMs(), this::answerNow);
-        ask();
+        session.onFetchBegun(this);
+        again();
+    }
+
+    int maxWaitMs() {
+        return limits.maxWaitMs();
+    }
+
+    /** Runs a task on the shard of the fetch. Called on any shard. */
+    void dispatch(Runnable task) {
+        shard.dispatch(task, () -> {
+            // The shard is overloaded or closed; the timer ends the wait.
+        });
     }
 
     /** Ends the wait: takes what there is. */
@@ -98,7 +109,7 @@ public final class RunningShareFetch {
         }
     }
 
-    private void again() {
+    void again() {
         isWoken = true;
         if (state == State.WAITING)
             ask();
@@ -129,12 +140,12 @@ public final class RunningShareFetch {
         on.shard().dispatch(() -> {
             SessionHoldings all = earlier.plus(on.holdings(session.groupId(), session.id(), partitions));
             shard.dispatch(() -> collectHoldings(shards, index + 1, all), () -> {
-                // The connection's shard is closed.
+                // The session's shard is closed.
             });
         }, () -> askUnlessHolding(shards, SessionHoldings.UNKNOWN));
     }
 
-    /** A fetch that takes nothing needs no waker: the request with the acknowledgements ends its wait. */
+    /** A fetch that takes nothing needs no waker: the request with the acknowledgements wakes it. */
     private void askUnlessHolding(List<ShardSharePartitions> shards, SessionHoldings holdings) {
         if (holdings.mustAcknowledgeFirst()) {
             asked(isLast);
@@ -158,7 +169,7 @@ public final class RunningShareFetch {
             if (found.isEmpty() && !isLastRound)
                 on.awaitMore(part, waker);
             shard.dispatch(() -> found(found, shards, index, isLastRound), () -> {
-                // The connection's shard is closed: the session's end releases the records.
+                // The session's shard is closed: the session's end releases the records.
             });
         }, () -> ask(shards, index + 1, isLastRound));
     }
@@ -211,6 +222,7 @@ public final class RunningShareFetch {
         state = State.DONE;
         timer.cancel();
         unregister();
+        session.onFetchDone(this);
         whenDone.run();
         callback.accept(taken);
     }

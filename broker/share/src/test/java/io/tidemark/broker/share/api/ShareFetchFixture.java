@@ -51,12 +51,17 @@ abstract class ShareFetchFixture {
 
     @BeforeEach
     void begin() throws Exception {
-        broker = new TestBroker(root, shares);
+        broker = new TestBroker(root, shares, settings());
         id = broker.topic("t", 2);
         client = broker.connect();
         broker.setShareVersion(2);
         broker.resetShareGroups("group", "earliest");
         shares.states.initialize(new SharePartitionId("group", id, 0), 1, ShareState.UNDECIDED, _ -> {});
+    }
+
+    /** Returns further lines for the broker's file. */
+    String settings() {
+        return "";
     }
 
     @AfterEach

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds share coordinators to a {@link TestBroker}, and share partitions whose states are kept in memory. */
 public final class TestShares implements TestBroker.Feature {
-    private static final int MAX_SESSIONS = 10;
+    static final int MAX_SESSIONS = 10;
 
     final MemoryShareStates states = new MemoryShareStates();
 

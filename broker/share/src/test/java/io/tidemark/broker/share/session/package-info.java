@@ -1,0 +1,5 @@
+/** Tests of share sessions. */
+@NullMarked
+package io.tidemark.broker.share.session;
+
+import org.jspecify.annotations.NullMarked;

@@ -186,6 +186,8 @@ final class TransactionCompletion {
             complete(id, newest, step);
             return;
         }
+        if (!deletedTopics.missing(end(newest), newest).isEmpty())
+            transactionPartitions.onAwaitingController(id);
         logIfSlow(id, left, step.nowMs());
         step.setTimer(new SendMarkers(id), RESPONSE_TIMEOUT_MS);
         markers.send(id, end(newest), Set.copyOf(left.partitions));

@@ -10,8 +10,10 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -40,6 +42,9 @@ final class TransactionPartitions {
     /** By transactional id. At most one each: a producer sends one request after the other. */
     private final Map<String, Addition> held = new HashMap<>();
 
+    /** The ids of the ending transactions that need the controller. */
+    private final Set<String> awaitingController = new HashSet<>();
+
     /**
      * Adds partitions to a producer's transaction, which begins with the first one.
      *
@@ -52,6 +57,9 @@ final class TransactionPartitions {
         Errors error = check(producer, addition.isOfProducer(), step.newest().of(producer.transactionalId()));
         if (addition.isOfProducer() && error == Errors.CONCURRENT_TRANSACTIONS)
             hold(addition, step);
+        else if (error == Errors.CONCURRENT_TRANSACTIONS
+                && awaitingController.contains(producer.transactionalId()))
+            callback.accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
         else
             add(addition, step);
     }
@@ -64,8 +72,17 @@ final class TransactionPartitions {
         step.setTimer(new Retry(id), MAX_WAIT_MS);
     }
 
+    /**
+     * Called when the end of a transaction has to wait for {@link DeletedTopicMarkers}. Leaders retry
+     * CONCURRENT_TRANSACTIONS only for the time of one round of markers, so they get an error that they retry longer.
+     */
+    void onAwaitingController(String id) {
+        awaitingController.add(id);
+    }
+
     /** Called when a transaction has ended, just before its last record is appended. */
     void onTransactionEnded(String id, CoordinatorStep<TransactionsState, TransactionRecord> step) {
+        awaitingController.remove(id);
         if (held.containsKey(id))
             step.setTimer(new Retry(id), 0);
     }

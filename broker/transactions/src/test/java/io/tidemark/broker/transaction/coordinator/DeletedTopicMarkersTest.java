@@ -59,12 +59,31 @@ class DeletedTopicMarkersTest {
         assertThat(missing()).isEmpty();
     }
 
+    @Test
+    void leadersWaitLongerOnlyForTheTransactionThatNeedsTheController() {
+        publishHistory();
+        coordinator.end(producer, true, false);
+        assertThat(coordinator.add(producer, 0)).isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+
+        deletion.addMarkers(missing().getFirst());
+        publishHistory();
+        assertThat(coordinator.add(producer, 0)).isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        coordinator.respond(Errors.NONE);
+        assertThat(coordinator.add(producer, 0)).isEqualTo(Errors.NONE);
+        coordinator.end(producer, true, false);
+        assertThat(coordinator.add(producer, 0)).isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
+    }
+
     private TopicHistory history() {
         return TopicHistory.newBuilder().setTopicId(UuidValues.of(TOPIC)).addDeletions(deletion).build();
     }
 
-    private List<MarkerKept> missing() {
+    private void publishHistory() {
         coordinator.image = ClusterImage.EMPTY.replay(Events.record().setTopicHistory(history()).build());
+    }
+
+    private List<MarkerKept> missing() {
+        publishHistory();
         return coordinator.deletedTopics.missing(coordinator.sentMarkers.getFirst().end(),
                 coordinator.stored());
     }

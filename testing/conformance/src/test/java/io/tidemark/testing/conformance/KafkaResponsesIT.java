@@ -43,6 +43,9 @@ class KafkaResponsesIT {
             offsets.topic.replication.factor=1
             transaction.state.log.replication.factor=1
             transaction.state.log.min.isr=1
+            share.coordinator.state.topic.replication.factor=1
+            share.coordinator.state.topic.min.isr=1
+            share.coordinator.state.topic.num.partitions=1
             group.initial.rebalance.delay.ms=0
             auto.create.topics.enable=false
             """;

@@ -129,6 +129,15 @@ final class FetchScenarios {
         }
     }
 
+    @Scenario("a session is continued on a second connection, and then begun again there")
+    void sessionOnSecondConnection(ScenarioClient client) {
+        var full = fetch(client, LATEST, filled(client, 0), 0, 0).setSessionEpoch(0);
+        int id = client.step("begun", full, LATEST).as(FetchResponseData.class).sessionId();
+        FrameConnection second = client.connect();
+        client.record("continued", second.call(fetch().setSessionId(id).setSessionEpoch(1), LATEST));
+        client.record("begun again", second.call(full.setSessionId(id), LATEST));
+    }
+
     @Scenario("session ids and epochs that are wrong")
     void sessionErrors(ScenarioClient client) {
         String topic = filled(client, 1);
@@ -209,6 +218,18 @@ final class FetchScenarios {
         client.step("an error does not wait",
                 fetch(client, 12, client.name("none"), 0, 0).setMinBytes(1).setMaxWaitMs(5000), 12);
         client.note("at once again", (System.nanoTime() - startNanos) / 1_000_000 < 2000);
+    }
+
+    @Scenario("a fetch that waits, with another request behind it")
+    void waitingBeforeRequest(ScenarioClient client) {
+        String topic = filled(client, 0);
+        FrameConnection connection = client.connect();
+        long startNanos = System.nanoTime();
+        int correlationId = connection
+                .send(fetch(client, LATEST, topic, 0, 0).setMinBytes(1).setMaxWaitMs(10000), LATEST);
+        connection.send(listOffsets(-1, topic, 0), 7);
+        client.record("empty", connection.read(ApiKeys.FETCH, LATEST, correlationId));
+        client.note("waited", (System.nanoTime() - startNanos) / 1_000_000 >= 9000);
     }
 
     @Scenario("a fetch that waits is answered by a write")

@@ -30,8 +30,26 @@ public final class ClientInstallations {
 
     public DebianPackages debian(String name, List<String> packages)
             throws IOException, InterruptedException, NotInstalled {
+        return debian(name, null, packages);
+    }
+
+    /** @param release the code name of a release of Debian; null for the system's */
+    public DebianPackages debian(String name, @Nullable String release, List<String> packages)
+            throws IOException, InterruptedException, NotInstalled {
         return new DebianPackages(
-                once(name, target -> DebianPackages.install(target, packages)).resolve("root"));
+                once(name, target -> DebianPackages.install(target, release, packages)).resolve("root"));
+    }
+
+    /** Returns a program that is built with Go and the libraries among some packages. */
+    public Path goProgram(String name, DebianPackages packages, List<Path> sources)
+            throws IOException, InterruptedException, NotInstalled {
+        return once(name, target -> packages.buildGo(sources, target));
+    }
+
+    /** Returns the folder of an environment with packages of conda-forge. */
+    public Path conda(String name, List<String> packages)
+            throws IOException, InterruptedException, NotInstalled {
+        return once(name, target -> CondaPackages.install(target, packages)).resolve(CondaPackages.PREFIX);
     }
 
     /** Returns the folder with a copy of the programs in {@code sources}, and the packages of their lock file. */

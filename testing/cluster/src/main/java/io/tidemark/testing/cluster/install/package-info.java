@@ -1,5 +1,5 @@
 /**
- * Installs clients that are not written in Java, from Debian's packages and from npm, into a folder of the build. The
+ * Installs clients that are not written in Java, from Debian, npm and conda-forge, into a folder of the build. The
  * system stays unchanged. Tests, benchmarks and fault runs share the folder.
  */
 @NullMarked

@@ -175,11 +175,11 @@ abstract class ForeignClientCases {
     }
 
     /**
-     * Covers both protocols: older clients add partitions to a transaction themselves. python3-kafka has no
-     * transactions, and kcat uses those of librdkafka, as python3-confluent-kafka does.
+     * Covers both protocols: older clients add partitions to a transaction themselves. python3-kafka and kafka-go's
+     * writer have no transactions, and kcat uses those of librdkafka, as python3-confluent-kafka does.
      */
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"KCAT", "PYTHON_KAFKA"})
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"KCAT", "PYTHON_KAFKA", "KAFKA_GO"})
     @Order(4)
     void commitsATransactionAndAbortsTheNext(Library library) throws Exception {
         ClientProgram client = (ClientProgram) installed(library);

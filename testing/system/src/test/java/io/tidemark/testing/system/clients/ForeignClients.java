@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,11 @@ final class ForeignClients {
     /** Debian's clients, and the libraries of codecs that python3-kafka uses where they are there. */
     private static final List<String> DEBIAN = List.of("kcat", "python3-kafka", "python3-confluent-kafka",
             "python3-snappy", "python3-lz4", "python3-zstandard");
+
+    /** Debian 14. Earlier releases have kafka-go 0.2, whose requests Kafka 4 has removed. */
+    private static final String GO_RELEASE = "forky";
+    private static final String SARAMA_PACKAGE = "golang-github-ibm-sarama-dev";
+    private static final String KAFKA_GO_PACKAGE = "golang-github-segmentio-kafka-go-dev";
 
     private static final String OUR_RELEASE = "4.4";
 
@@ -62,6 +68,9 @@ final class ForeignClients {
             case PLATFORMATIC -> new ClientProgram(Command.in(npm(), "node", "platformatic-client.mjs"));
             case PYTHON_KAFKA -> python("kafka_python_client.py");
             case PYTHON_CONFLUENT -> python("confluent_client.py");
+            case AIOKAFKA -> aiokafka();
+            case SARAMA -> go(library, SARAMA_PACKAGE);
+            case KAFKA_GO -> go(library, KAFKA_GO_PACKAGE);
         };
     }
 
@@ -88,6 +97,23 @@ final class ForeignClients {
 
     private ForeignClient python(String program) throws IOException, InterruptedException, NotInstalled {
         return new ClientProgram(debian().python(sources.resolve("python").resolve(program)));
+    }
+
+    private ForeignClient aiokafka() throws IOException, InterruptedException, NotInstalled {
+        Path root = installations.conda("aiokafka", List.of("aiokafka=0.10.0", "cramjam", "lz4"));
+        return new ClientProgram(Command.in(root, root.resolve("bin/python").toString(), "-X",
+                "pycache_prefix=" + root.resolveSibling("pycache"),
+                sources.resolve("python/aiokafka_client.py").toString()));
+    }
+
+    private ForeignClient go(Library library, String itsPackage)
+            throws IOException, InterruptedException, NotInstalled {
+        DebianPackages packages = installations.debian("go", GO_RELEASE,
+                List.of("golang-go", SARAMA_PACKAGE, KAFKA_GO_PACKAGE, "golang-github-xdg-go-scram-dev"));
+        Path program = installations.goProgram("go-client", packages,
+                Command.entries(sources.resolve("go/client")));
+        return new ClientProgram(Command.in(folder, program.toString(), library.toString())
+                .withEnvironment(Map.of("LIBRARY_VERSION", packages.version(itsPackage))));
     }
 
     private DebianPackages debian() throws IOException, InterruptedException, NotInstalled {

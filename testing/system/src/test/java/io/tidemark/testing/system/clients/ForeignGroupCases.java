@@ -35,7 +35,7 @@ import org.opentest4j.TestAbortedException;
 abstract class ForeignGroupCases {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));
-    private static final int AT_ONCE = 6;
+    private static final int AT_ONCE = 8;
 
     /** The session timeout of all programs, the minimum that a broker accepts by default. */
     private static final int SESSION_TIMEOUT_MS = 6_000;
@@ -55,7 +55,9 @@ abstract class ForeignGroupCases {
         }
     }
 
-    private static final List<Grouping> GROUPINGS = List.of(new Grouping(Library.KAFKA_CLIENTS_4_4, "range"),
+    /** Go's clients come first, so that no group is timed while they are compiled. */
+    private static final List<Grouping> GROUPINGS = List.of(new Grouping(Library.SARAMA, "sticky"),
+            new Grouping(Library.KAFKA_GO, "range"), new Grouping(Library.KAFKA_CLIENTS_4_4, "range"),
             new Grouping(Library.KAFKA_CLIENTS_4_4, "roundrobin"),
             new Grouping(Library.KAFKA_CLIENTS_4_4, "sticky"),
             new Grouping(Library.KAFKA_CLIENTS_4_4, "cooperative-sticky"),
@@ -64,7 +66,8 @@ abstract class ForeignGroupCases {
             new Grouping(Library.KAFKA_CLIENTS_2_8, "range"), new Grouping(Library.KCAT, "range"),
             new Grouping(Library.KAFKAJS, "roundrobin"), new Grouping(Library.PLATFORMATIC, "roundrobin"),
             new Grouping(Library.PYTHON_KAFKA, "range"),
-            new Grouping(Library.PYTHON_CONFLUENT, "cooperative-sticky"));
+            new Grouping(Library.PYTHON_CONFLUENT, "cooperative-sticky"),
+            new Grouping(Library.AIOKAFKA, "roundrobin"));
 
     @TempDir
     static Path directory;

@@ -15,11 +15,14 @@ enum Library {
     KAFKAJS("kafkajs"), //
     PLATFORMATIC("platformatic-kafka"), //
     PYTHON_KAFKA("python3-kafka"), //
-    PYTHON_CONFLUENT("python3-confluent-kafka");
+    PYTHON_CONFLUENT("python3-confluent-kafka"), //
+    AIOKAFKA("aiokafka"), //
+    SARAMA("sarama"), //
+    KAFKA_GO("kafka-go");
 
     /** The clients that compress with snappy in blocks with a header (xerial's framing). */
     private static final Set<Library> FRAMES_SNAPPY = EnumSet.of(KAFKA_CLIENTS_4_4, KAFKA_CLIENTS_3_9,
-            KAFKA_CLIENTS_2_8, PYTHON_KAFKA);
+            KAFKA_CLIENTS_2_8, PYTHON_KAFKA, AIOKAFKA, SARAMA, KAFKA_GO);
 
     private final String label;
 
@@ -50,6 +53,7 @@ enum Library {
         return switch (this) {
             case KCAT -> !method.isScram() && method != LoginMethod.OAUTHBEARER;
             case PYTHON_CONFLUENT -> !method.isScram();
+            case KAFKA_GO -> method != LoginMethod.OAUTHBEARER;
             default -> true;
         };
     }

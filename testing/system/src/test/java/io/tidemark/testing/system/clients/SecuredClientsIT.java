@@ -26,7 +26,7 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Tests third-party clients over TLS. In a normal run each one creates a topic and writes to it with a certificate, and
- * reads it with a mechanism of SASL, so that each mechanism is used twice. In the campaign {@code secured-clients} it
+ * reads it with a mechanism of SASL, so that each mechanism is used. In the campaign {@code secured-clients} it
  * writes and reads with each mechanism that it has. Two clients run at the same time, and each test checks one of them.
  */
 class SecuredClientsIT {
@@ -48,15 +48,14 @@ class SecuredClientsIT {
     }
 
     /** The mechanism by which each client reads in a normal run. */
-    private static final Map<Library, LoginMethod> CHOSEN = Map.of( //
-            Library.KAFKA_CLIENTS_4_4, LoginMethod.SCRAM_SHA_512,
-            Library.KAFKA_CLIENTS_3_9, LoginMethod.OAUTHBEARER,
-            Library.KAFKA_CLIENTS_2_8, LoginMethod.SCRAM_SHA_256,
-            Library.KCAT, LoginMethod.PLAIN,
-            Library.KAFKAJS, LoginMethod.SCRAM_SHA_256,
-            Library.PLATFORMATIC, LoginMethod.OAUTHBEARER,
-            Library.PYTHON_KAFKA, LoginMethod.SCRAM_SHA_512,
-            Library.PYTHON_CONFLUENT, LoginMethod.PLAIN);
+    private static LoginMethod chosenFor(Library library) {
+        return switch (library) {
+            case KCAT, PYTHON_CONFLUENT -> LoginMethod.PLAIN;
+            case KAFKA_CLIENTS_2_8, KAFKAJS, AIOKAFKA -> LoginMethod.SCRAM_SHA_256;
+            case KAFKA_CLIENTS_4_4, PYTHON_KAFKA, KAFKA_GO -> LoginMethod.SCRAM_SHA_512;
+            case KAFKA_CLIENTS_3_9, PLATFORMATIC, SARAMA -> LoginMethod.OAUTHBEARER;
+        };
+    }
 
     @TempDir
     static Path directory;
@@ -72,8 +71,7 @@ class SecuredClientsIT {
         return IS_CAMPAIGN
                 ? libraries.flatMap(library -> Stream.of(LoginMethod.values()).filter(library::logsInBy)
                         .map(method -> new Login(library, method, method)))
-                : libraries.map(library -> new Login(library, LoginMethod.CERTIFICATE,
-                        Objects.requireNonNull(CHOSEN.get(library))));
+                : libraries.map(library -> new Login(library, LoginMethod.CERTIFICATE, chosenFor(library)));
     }
 
     @BeforeAll

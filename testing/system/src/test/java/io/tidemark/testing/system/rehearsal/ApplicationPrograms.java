@@ -8,15 +8,12 @@ import io.tidemark.testing.cluster.install.NotInstalled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
 /** Installs the clients of the rehearsal; {@code src/test/clients/README.md} specifies their programs. */
 final class ApplicationPrograms {
-    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(5);
-
     private final Path sources;
     private final Path folder;
     private final ClientInstallations installations;
@@ -63,16 +60,8 @@ final class ApplicationPrograms {
     private Command sarama() throws IOException, InterruptedException, NotInstalled {
         DebianPackages go = installations.debian("sarama",
                 List.of("golang-go", "golang-github-shopify-sarama-dev"));
-        String program = go.root().resolveSibling("application").toString();
-        Command.Ended built = Command
-                .in(folder, go.program("go"), "build", "-o", program,
-                        sources.resolve("go/application.go").toString())
-                .withEnvironment(Map.of("GO111MODULE", "off", "CGO_ENABLED", "0", "GOROOT", "", "GOCACHE",
-                        go.root().resolveSibling("go-cache").toString(), "GOPATH",
-                        go.root().resolve("usr/share/gocode") + ":/usr/share/gocode"))
-                .run(BUILD_TIMEOUT);
-        if (!built.isGood())
-            throw new NotInstalled("It does not build: " + built.err());
-        return Command.in(folder, program);
+        Path program = installations.goProgram("sarama-application", go,
+                List.of(sources.resolve("go/application.go")));
+        return Command.in(folder, program.toString());
     }
 }

@@ -2,12 +2,18 @@ package main
 
 import (
     "context"
+    "log"
     "os"
     "sync"
+    "time"
 
     "github.com/IBM/sarama"
     "github.com/xdg-go/scram"
 )
+
+func init() {
+    sarama.Logger = log.Default()
+}
 
 type saramaClient struct{ brokers []string }
 
@@ -55,6 +61,20 @@ func (s saramaClient) create(topic string) {
         ConfigEntries: map[string]*string{"retention.ms": &retention}}, false))
 }
 
+// producer waits for the leaders of a new topic: with idempotence, the library can hang after NOT_LEADER_OR_FOLLOWER.
+func (s saramaClient) producer(topic string, config *sarama.Config) sarama.SyncProducer {
+    client := must(sarama.NewClient(s.brokers, config))
+    for _, partition := range must(client.Partitions(topic)) {
+        for attempt := 0; attempt < retries; attempt++ {
+            if _, err := client.GetOffset(topic, partition, sarama.OffsetNewest); err == nil {
+                break
+            }
+            time.Sleep(config.Metadata.Retry.Backoff)
+        }
+    }
+    return must(sarama.NewSyncProducerFromClient(client))
+}
+
 func (s saramaClient) write(topic, codec string, records []record) {
     config := saramaConfig()
     check(config.Producer.Compression.UnmarshalText([]byte(codec)))
@@ -67,7 +87,7 @@ func (s saramaClient) write(topic, codec string, records []record) {
         }
         messages = append(messages, message)
     }
-    producer := must(sarama.NewSyncProducer(s.brokers, config))
+    producer := s.producer(topic, config)
     check(producer.SendMessages(messages))
     check(producer.Close())
 }
@@ -150,7 +170,7 @@ func (s saramaClient) join(group, topic, strategy string) {
 func (s saramaClient) transact(topic string) {
     config := saramaConfig()
     config.Producer.Transaction.ID = topic
-    producer := must(sarama.NewSyncProducer(s.brokers, config))
+    producer := s.producer(topic, config)
     run := func(value sarama.StringEncoder, offset int64, end func() error) {
         check(producer.BeginTxn())
         check(producer.SendMessages([]*sarama.ProducerMessage{{Topic: topic, Value: value}}))

@@ -130,6 +130,8 @@ limit_heap() {
     heap=$size
   elif is_given '-XX:MaxRAMPercentage=([0-9]+)'; then
     heap=$((${memory:-0} * 10#${BASH_REMATCH[1]} / 100))
+    # The JVM would take the percentage of a figure that leaves out memory.high.
+    [[ -z ${memory-} ]] || add_defaults "-XX:MaxRAM=${memory}m"
   else
     if given_size -Xms -XX:InitialHeapSize= -XX:MinHeapSize= && ((size >= heap)); then
       heap=$((size + 1))

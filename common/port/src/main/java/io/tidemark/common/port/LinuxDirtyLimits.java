@@ -44,7 +44,7 @@ final class LinuxDirtyLimits {
         double ratio = cgroup.isOfVersion1() ? RATIO_OF_VERSION_1 : pausedFrom / dirtyable;
         long unwritten = bytes(pages, "nr_dirty", "nr_writeback");
         return new DirtyLimits((long) pausedFrom - unwritten,
-                (long) (ratio * (memoryBytes - (anonymousKib << 10))),
+                (long) (ratio * (Math.min(memoryBytes, cgroup.availableBytes()) - (anonymousKib << 10))),
                 (long) (pausedFrom / threshold * thresholdOfDevice(directory, threshold)),
                 Math.min(unwritten, cgroup.unwrittenBytes().orElse(unwritten)));
     }

@@ -27,8 +27,8 @@ public final class OsDisk implements Disk {
 
     /** Linux only. A container reads the id of its host, whose page cache holds what the container has written. */
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-    private static final Path PROCFS = Path.of("/proc");
-    private static final Path SYSFS = Path.of("/sys");
+    static final Path PROCFS = Path.of("/proc");
+    static final Path SYSFS = Path.of("/sys");
 
     /**
      * The lock files that this process holds. They are not opened a second time, since closing the second channel would
@@ -195,7 +195,7 @@ public final class OsDisk implements Disk {
             return DirtyLimits.UNKNOWN;
         try {
             return new LinuxDirtyLimits(PROCFS, SYSFS, PageCache.pageBytes()).read(path,
-                    ProcessFiles.memoryBytes());
+                    ProcessFiles.memoryBytesOfJvm());
         } catch (IOException unreadable) {
             return DirtyLimits.UNKNOWN;
         }

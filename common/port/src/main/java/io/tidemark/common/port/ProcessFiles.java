@@ -42,8 +42,18 @@ public final class ProcessFiles {
         return limit > 0 && limit <= Integer.MAX_VALUE ? OptionalLong.of(limit) : OptionalLong.empty();
     }
 
-    /** Returns the memory of the machine, or the limit of this process's container; 0 if that is unknown. */
+    /** Returns the memory of the machine, or the lowest limit of this process's cgroups; 0 if that is unknown. */
     public static long memoryBytes() {
+        try {
+            return Math.min(memoryBytesOfJvm(),
+                    MemoryCgroup.ofSelf(OsDisk.PROCFS, OsDisk.SYSFS).limitBytes());
+        } catch (IOException unreadable) {
+            return memoryBytesOfJvm();
+        }
+    }
+
+    /** The JVM's figure leaves out {@code memory.high}, and the limits of a cgroup's ancestors. */
+    static long memoryBytesOfJvm() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
                 ? system.getTotalMemorySize() : 0;
     }

@@ -95,4 +95,25 @@ class LinuxDirtyLimitsTest {
         write("proc/vmstat", VMSTAT.replaceAll("\\d+", "0"));
         assertThat(read()).isEqualTo(DirtyLimits.UNKNOWN);
     }
+
+    @ParameterizedTest
+    @CsvSource({"slice/job/memory.high", "slice/memory.high", "slice/memory.max", "memory.max"})
+    void theLowestLimitOfTheCgroupAndItsAncestorsCounts(String lowest) throws IOException {
+        write("proc/self/cgroup", "0::/slice/job\n");
+        write("sys/fs/cgroup/slice/job/memory.max", 2_500 * PAGE + "\n");
+        write("sys/fs/cgroup/slice/job/memory.high", "max\n");
+        write("sys/fs/cgroup/" + lowest, 2_000 * PAGE + "\n");
+        assertThat(read().processBytes()).isEqualTo(150 * PAGE);
+        assertThat(MemoryCgroup.ofSelf(root.resolve("proc"), root.resolve("sys")).limitBytes())
+                .isEqualTo(2_000 * PAGE);
+    }
+
+    @Test
+    void whatOtherCgroupsUseOfASharedLimitIsNotAvailable() throws IOException {
+        write("proc/self/cgroup", "0::/slice/job\n");
+        write("sys/fs/cgroup/slice/memory.max", 2_500 * PAGE + "\n");
+        write("sys/fs/cgroup/slice/memory.current", 1_700 * PAGE + "\n");
+        write("sys/fs/cgroup/slice/job/memory.current", 1_200 * PAGE + "\n");
+        assertThat(read().processBytes()).isEqualTo(150 * PAGE);
+    }
 }

@@ -53,6 +53,16 @@ class JvmMemoryTest {
         assertThat(flags(NODE, Map.of())).contains("-Xmx1024m");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a.slice", "a.slice/tidemark.service"})
+    void memoryHighIsALimitAlsoForAGivenPercentage(String cgroup) throws Exception {
+        write("proc/self/cgroup", "0::/a.slice/tidemark.service");
+        write("sys/fs/cgroup/" + cgroup + "/memory.high", 4L << 30);
+        assertThat(flags(NODE, Map.of())).contains("-Xmx1024m");
+        assertThat(flags(NODE, Map.of("TIDEMARK_OPTS", "-XX:MaxRAMPercentage=50")))
+                .contains("-XX:MaxRAM=4096m");
+    }
+
     @Test
     void aContainerOfCgroupVersion2HasItsLimitAtTheTop() throws Exception {
         write("proc/self/cgroup", "0::/");

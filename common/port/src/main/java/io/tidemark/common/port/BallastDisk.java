@@ -3,6 +3,7 @@ package io.tidemark.common.port;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +17,8 @@ public final class BallastDisk extends ForwardingDisk {
     /** The name of the file in each directory. */
     public static final String FILE_NAME = ".tidemark_ballast";
 
-    /** A file system with less free space than this is full. */
-    private static final long FULL_BYTES = 64 << 10;
+    /** A file system with less free space than this is full. XFS refuses a new file with about 200 KiB free. */
+    private static final long FULL_BYTES = 512 << 10;
 
     private static final int MAX_ATTEMPTS = 3;
     private static final int PIECE_BYTES = 1 << 20;
@@ -75,15 +76,19 @@ public final class BallastDisk extends ForwardingDisk {
 
     /**
      * Runs an operation, and again if it has failed for lack of space: in that of the ballast, or in space that a
-     * deletion has freed since. Then the file system no longer looks full.
+     * deletion has freed since. Then the file system no longer looks full. If it refuses the operation again, it is full
+     * whatever it reports: its free space may be in fragments, or beyond a quota.
+     *
+     * @param directory the directory with ballast in which the operation writes, if any
      */
-    private <T extends @Nullable Object> T complete(Operation<T> operation) throws IOException {
+    private <T extends @Nullable Object> T complete(@Nullable Path directory, Operation<T> operation)
+            throws IOException {
         for (int attempt = 1;; attempt++) {
             int before = releases;
             try {
                 return operation.run();
             } catch (IOException e) {
-                release();
+                release(attempt > 1 && Disk.lackedSpace(e) ? directory : null);
                 boolean lackedSpace = releases != before || Disk.lackedSpace(e);
                 if (!lackedSpace || attempt == MAX_ATTEMPTS)
                     throw e;
@@ -91,11 +96,17 @@ public final class BallastDisk extends ForwardingDisk {
         }
     }
 
-    private void completeStep(Step step) throws IOException {
-        complete(() -> {
+    private void completeStep(@Nullable Path directory, Step step) throws IOException {
+        complete(directory, () -> {
             step.run();
             return null;
         });
+    }
+
+    /** Returns the innermost directory with ballast that contains a path. */
+    private @Nullable Path directoryOf(Path path) {
+        return directories.stream().filter(path::startsWith).max(Comparator.comparingInt(Path::getNameCount))
+                .orElse(null);
     }
 
     /**
@@ -103,11 +114,12 @@ public final class BallastDisk extends ForwardingDisk {
      * finds the space free, and tries again; threads get here only when an operation has failed.
      */
     @SuppressWarnings("NonAtomicOperationOnVolatileField") // Only changed here.
-    private synchronized void release() {
+    private synchronized void release(@Nullable Path knownFull) {
         for (Path directory : directories) {
             Path file = directory.resolve(FILE_NAME);
             try {
-                if (disk.exists(file) && disk.usableBytes(directory) < FULL_BYTES) {
+                if (disk.exists(file)
+                        && (directory.equals(knownFull) || disk.usableBytes(directory) < FULL_BYTES)) {
                     disk.delete(file);
                     releases++;
                     onRelease.run();
@@ -122,52 +134,55 @@ public final class BallastDisk extends ForwardingDisk {
 
     @Override
     public DiskFile open(Path file, Mode mode) throws IOException {
-        return switch (mode) {
-            case READ -> disk.open(file, mode);
-            case APPEND -> new BallastedFile(complete(() -> disk.open(file, mode)));
-        };
+        if (mode == Mode.READ)
+            return disk.open(file, mode);
+        Path directory = directoryOf(file);
+        return new BallastedFile(directory, complete(directory, () -> disk.open(file, mode)));
     }
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        completeStep(() -> disk.createDirectories(directory));
+        completeStep(directoryOf(directory), () -> disk.createDirectories(directory));
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        completeStep(() -> disk.rename(from, to));
+        completeStep(directoryOf(to), () -> disk.rename(from, to));
     }
 
     @Override
     public void renameIfAbsent(Path from, Path to) throws IOException {
-        completeStep(() -> disk.renameIfAbsent(from, to));
+        completeStep(directoryOf(to), () -> disk.renameIfAbsent(from, to));
     }
 
     @Override
     public @Nullable Lock tryLock(Path lockFile) throws IOException {
-        return this.<@Nullable Lock>complete(() -> disk.tryLock(lockFile));
+        return this.<@Nullable Lock>complete(directoryOf(lockFile), () -> disk.tryLock(lockFile));
     }
 
     /** A file that is written. The positions of the buffers tell what is left to write after a failure. */
     private final class BallastedFile extends ForwardingDiskFile {
-        BallastedFile(DiskFile file) {
+        private final @Nullable Path directory;
+
+        BallastedFile(@Nullable Path directory, DiskFile file) {
             super(file);
+            this.directory = directory;
         }
 
         @Override
         public void append(ByteBuffer[] buffers, int from, int count) throws IOException {
-            completeStep(() -> file.append(buffers, from, count));
+            completeStep(directory, () -> file.append(buffers, from, count));
         }
 
         @Override
         public void append(ByteBuffer buffer) throws IOException {
-            completeStep(() -> file.append(buffer));
+            completeStep(directory, () -> file.append(buffer));
         }
 
         @Override
         public void overwrite(ByteBuffer source, long position) throws IOException {
             int start = source.position();
-            completeStep(() -> file.overwrite(source, position + source.position() - start));
+            completeStep(directory, () -> file.overwrite(source, position + source.position() - start));
         }
     }
 }

@@ -69,7 +69,7 @@ public interface Disk {
 
     /**
      * Whether a file can be opened, or found to be missing, without reading the disk; false on a system that does not
-     * tell. It never waits for the disk.
+     * tell, and true if Linux refuses the question. It never waits for the disk.
      */
     default boolean isNameCached(Path path) {
         return true;
@@ -106,7 +106,7 @@ public interface Disk {
      * Makes all bytes and names on the file system that holds {@code path} survive a power failure, those of other
      * processes included. For thousands of files this is much faster than one after the other.
      *
-     * @return false where the system has no such call, and nothing was done
+     * @return false where the system has no such call or refuses it, and nothing was done
      */
     boolean syncFileSystem(Path path) throws IOException;
 
@@ -118,9 +118,10 @@ public interface Disk {
         return DirtyLimits.UNKNOWN;
     }
 
-    /** Whether an operation has failed because its file system was full. Java reports that only by the message. */
+    /** Whether an operation has failed because its file system or quota was full. Java reports that only by the message. */
     static boolean lackedSpace(IOException failure) {
-        return String.valueOf(failure.getMessage()).contains("No space left on device");
+        String message = String.valueOf(failure.getMessage());
+        return message.contains("No space left on device") || message.contains("Disk quota exceeded");
     }
 
     /** How many bytes the file system that holds {@code path} has, used or not. */

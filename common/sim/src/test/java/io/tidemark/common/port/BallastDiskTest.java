@@ -12,6 +12,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BallastDiskTest {
     private static final Path DATA = Path.of("/data");
@@ -101,5 +103,28 @@ class BallastDiskTest {
             assertThatThrownBy(() -> file.append(ByteBuffer.allocate(10))).isInstanceOf(IOException.class);
         }
         assertThat(below.exists(BALLAST)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"No space left on device", "Disk quota exceeded"})
+    void aDirectoryThatKeepsRefusingLosesItsBallastWhateverSpaceItReports(String error) throws IOException {
+        Path other = Path.of("/other");
+        below.createDirectories(other);
+        below.faults().limitBytes(DATA, 1 << 30);
+        BallastDisk refusing = new BallastDisk(new ForwardingDisk(below) {
+            @Override
+            public void createDirectories(Path directory) throws IOException {
+                if (exists(BALLAST))
+                    throw new IOException(error);
+                super.createDirectories(directory);
+            }
+        });
+        refusing.use(DATA);
+        refusing.load(other, BALLAST_BYTES);
+
+        refusing.createDirectories(DATA.resolve("orders-0"));
+
+        assertThat(below.exists(BALLAST)).isFalse();
+        assertThat(below.exists(other.resolve(BallastDisk.FILE_NAME))).isTrue();
     }
 }

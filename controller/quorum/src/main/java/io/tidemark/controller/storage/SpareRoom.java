@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * @param file is deleted before {@link #make} returns
  */
 record SpareRoom(Disk disk, Path file) {
-    /** More than JRaft writes: a few files of less than a page, and their names. */
-    private static final int BYTES = 64 << 10;
+    /** JRaft writes a few files of less than a page, but XFS creates a file only with about 200 KiB free. */
+    private static final int BYTES = 512 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(SpareRoom.class);
 

@@ -10,14 +10,29 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ext4 file systems on loop devices, one for each process, that can stall, fail or lose power, also several at the same
+ * File systems on loop devices, one for each process, that can stall, fail or lose power, also several at the same
  * moment. They are numbered from 0. Needs root and loop devices, and removes everything afterwards.
  */
 public final class LoopImages implements AutoCloseable {
     private static final int DEFAULT_MB = 128;
 
-    /** The kernel writes nothing by itself within five minutes, so everything that was not synced is lost. */
-    private static final String OPTIONS = "loop,commit=300";
+    /** The type of the file systems, which is ext4 by default. */
+    public enum VolumeType {
+        /** The kernel writes nothing by itself within five minutes, so everything that was not synced is lost. */
+        EXT4("mkfs.ext4 -qF -m 0", "loop,commit=300", 0),
+        /** Its smallest size is 300 MiB, of which the journal takes 64. */
+        XFS("mkfs.xfs -q", "loop", 300);
+
+        private final String mkfs;
+        private final String mountOptions;
+        private final int minMegabytes;
+
+        VolumeType(String mkfs, String mountOptions, int minMegabytes) {
+            this.mkfs = mkfs;
+            this.mountOptions = mountOptions;
+            this.minMegabytes = minMegabytes;
+        }
+    }
 
     /**
      * A file that is written at the last moment and never synced: it is missing afterwards, which proves that the power
@@ -71,8 +86,10 @@ public final class LoopImages implements AutoCloseable {
     private final List<Path> images = new ArrayList<>();
     private final List<Path> mountPoints = new ArrayList<>();
     private final Path store;
+    private final VolumeType type;
 
-    private LoopImages(Path store) {
+    private LoopImages(Path store, VolumeType type) {
+        this.type = type;
         this.store = store;
     }
 
@@ -90,15 +107,23 @@ public final class LoopImages implements AutoCloseable {
     /** The same with a size in MiB for each. */
     public static LoopImages make(Path directory, int count, int megabytes, List<String> whyNot)
             throws IOException {
-        LoopImages made = new LoopImages(store(directory, ((long) count * megabytes) << 20));
+        return make(directory, VolumeType.EXT4, count, megabytes, whyNot);
+    }
+
+    /** The same with a type, which may need a larger size. */
+    public static LoopImages make(Path directory, VolumeType type, int count, int minMegabytes,
+            List<String> whyNot)
+            throws IOException {
+        int megabytes = Math.max(minMegabytes, type.minMegabytes);
+        LoopImages made = new LoopImages(store(directory, ((long) count * megabytes) << 20), type);
         for (int i = 0; i < count && whyNot.isEmpty(); i++) {
-            Path image = made.store.resolve("ext4-" + i + ".img");
+            Path image = made.store.resolve("volume-" + i + ".img");
             Path mountPoint = Files.createDirectory(directory.resolve("mnt-" + i));
             made.images.add(image);
             made.mountPoints.add(mountPoint);
             String failure = run("truncate", "-s", megabytes + "M", image.toString());
             if (failure == null)
-                failure = run("mkfs.ext4", "-qF", "-m", "0", image.toString());
+                failure = run("sh", "-c", type.mkfs + " \"$0\"", image.toString());
             if (failure == null)
                 failure = run("perl", "-e", "exit 0");
             if (failure == null)
@@ -117,7 +142,8 @@ public final class LoopImages implements AutoCloseable {
      */
     public static LoopImages onDisk(Path directory, int count, int gibibytes, Removal removal)
             throws IOException {
-        LoopImages made = new LoopImages(Files.createTempDirectory(directory, "loop-images"));
+        LoopImages made = new LoopImages(Files.createTempDirectory(directory, "loop-images"),
+                VolumeType.EXT4);
         for (int i = 0; i < count; i++) {
             made.images.add(made.store.resolve("ext4-" + i + ".img"));
             made.mountPoints.add(Files.createDirectory(directory.resolve("mnt-" + i)));
@@ -137,7 +163,7 @@ public final class LoopImages implements AutoCloseable {
 
     private List<String> mount(int index) {
         boolean isAttached = Files.exists(deviceLink(index));
-        return List.of("mount", "-o", isAttached ? "noatime,noinit_itable" : OPTIONS,
+        return List.of("mount", "-o", isAttached ? "noatime,noinit_itable" : type.mountOptions,
                 (isAttached ? deviceLink(index) : images.get(index)).toString(), directory(index).toString());
     }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.common.port.BallastDisk;
+import io.tidemark.common.port.OsDisk;
 import io.tidemark.testing.cluster.LoopImages;
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Files;
@@ -26,9 +28,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A producer fills the disk of a node, and another program takes the rest of it. The node refuses records, serves
@@ -53,11 +56,12 @@ class FullDiskIT {
             producer.close(Duration.ZERO);
     }
 
-    @Test
-    void aNodeSurvivesAFullDiskAndGoesOnWhenThereIsRoom() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void aNodeSurvivesAFullDiskAndGoesOnWhenThereIsRoom(VolumeType type) throws Exception {
         List<String> whyNot = new ArrayList<>();
-        try (LoopImages images = LoopImages.make(directory, 1, MEGABYTES, whyNot)) {
-            assumeTrue(whyNot.isEmpty(), () -> "needs root, loop devices and ext4: " + whyNot);
+        try (LoopImages images = LoopImages.make(directory, type, 1, MEGABYTES, whyNot)) {
+            assumeTrue(whyNot.isEmpty(), () -> "needs root, loop devices and " + type + ": " + whyNot);
             Path data = images.directory(0).resolve("data");
             Path other = images.directory(0).resolve("other");
             try (TidemarkCluster cluster = TidemarkCluster.create(directory, _ -> data, LAUNCHER, 1,
@@ -79,6 +83,24 @@ class FullDiskIT {
                 assertThat(read(cluster)).isEqualTo(1);
                 assertThat(cluster.process(1).terminate()).isZero();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theBallastMakesRoomForNewFiles(VolumeType type) throws Exception {
+        List<String> whyNot = new ArrayList<>();
+        try (LoopImages images = LoopImages.make(directory, type, 1, MEGABYTES, whyNot)) {
+            assumeTrue(whyNot.isEmpty(), () -> "needs root, loop devices and " + type + ": " + whyNot);
+            Path volume = images.directory(0);
+            BallastDisk disk = new BallastDisk(OsDisk.INSTANCE);
+            disk.load(volume, 4 << 20);
+            OtherProgram.fillWithSmallFiles(volume.resolve("other"));
+
+            for (int i = 0; i < 100; i++)
+                disk.createDirectories(volume.resolve("orders-" + i));
+
+            assertThat(volume.resolve(BallastDisk.FILE_NAME)).doesNotExist();
         }
     }
 

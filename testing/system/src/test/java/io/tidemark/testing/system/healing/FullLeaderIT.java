@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.testing.cluster.LoopImages;
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.SteadyProducer;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.TopicHealth;
@@ -16,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Another program takes the last byte of a leader's disk while a producer writes with acks=all. The other replicas have
@@ -35,11 +37,18 @@ class FullLeaderIT {
     @TempDir
     Path directory;
 
-    @Test
-    void writersGoOnWithTheReplicasThatHaveRoom() throws Exception {
+    /** Each takes more than a minute. */
+    static List<VolumeType> types() {
+        return "linux".equals(System.getProperty("campaign")) ? List.of(VolumeType.values())
+                : List.of(VolumeType.EXT4);
+    }
+
+    @ParameterizedTest
+    @MethodSource("types")
+    void writersGoOnWithTheReplicasThatHaveRoom(VolumeType type) throws Exception {
         List<String> whyNot = new ArrayList<>();
-        try (LoopImages images = LoopImages.make(directory, 1, MEGABYTES, whyNot)) {
-            assumeTrue(whyNot.isEmpty(), () -> "needs root, loop devices and ext4: " + whyNot);
+        try (LoopImages images = LoopImages.make(directory, type, 1, MEGABYTES, whyNot)) {
+            assumeTrue(whyNot.isEmpty(), () -> "needs root, loop devices and " + type + ": " + whyNot);
             try (TidemarkCluster cluster = TidemarkCluster.create(directory,
                     node -> (node == 1 ? images.directory(0) : directory).resolve("data-" + node), LAUNCHER,
                     NODES, _ -> TidemarkCluster.PATIENT + "leader.imbalance.check.interval.seconds=5\n")) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.common.port.BallastDisk;
 import io.tidemark.testing.cluster.LoopImages;
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Other programs take the last byte of the disks that have only the metadata log. The controllers go on: they elect
@@ -41,11 +43,12 @@ class FullMetadataDiskIT {
     @TempDir
     Path directory;
 
-    @Test
-    void theMetadataLogGoesOnOnFullDisks() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void theMetadataLogGoesOnOnFullDisks(VolumeType type) throws Exception {
         List<String> whyNot = new ArrayList<>();
-        try (LoopImages images = LoopImages.make(directory, NODES, MEGABYTES, whyNot)) {
-            assumeTrue(whyNot.isEmpty(), () -> "needs root, loop devices and ext4: " + whyNot);
+        try (LoopImages images = LoopImages.make(directory, type, NODES, MEGABYTES, whyNot)) {
+            assumeTrue(whyNot.isEmpty(), () -> "needs root, loop devices and " + type + ": " + whyNot);
             IntFunction<Path> metadata = node -> images.directory(node - 1).resolve("metadata");
             try (TidemarkCluster cluster = TidemarkCluster.create(directory,
                     node -> directory.resolve("data-" + node), LAUNCHER, NODES,

@@ -26,4 +26,15 @@ final class OtherProgram {
             }
         }
     }
+
+    /** Writes files into a new directory until one is refused. XFS still reports free space then. */
+    static void fillWithSmallFiles(Path directory) {
+        try {
+            Files.createDirectory(directory);
+            for (int i = 0;; i++)
+                Files.write(directory.resolve("file-" + i), new byte[10 * BLOCK_BYTES]);
+        } catch (IOException full) {
+            assertThat(full).hasMessageContaining("No space left");
+        }
+    }
 }

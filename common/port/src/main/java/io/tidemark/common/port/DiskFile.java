@@ -74,7 +74,8 @@ public interface DiskFile extends AutoCloseable {
 
     /**
      * Returns how many bytes at the beginning of a range are in the page cache, or {@link #UNKNOWN}. It never waits for
-     * the disk. Bytes beyond the end of the file may count as missing.
+     * the disk. Bytes beyond the end of the file may count as missing. If Linux refuses the question, all count as
+     * cached, which costs less than loading them all.
      */
     default long cachedBytes(long position, long length) throws IOException {
         return length;

@@ -20,9 +20,23 @@ final class FileSystemSync {
 
     private FileSystemSync() {}
 
-    /** Syncs the file system that holds a path; false where the system has no such call. */
-    static boolean sync(Path path) throws IOException {
+    /** Whether the call exists and reaches the kernel, which then rejects its descriptor. It syncs nothing. */
+    static boolean isAvailable() {
         if (Linker.nativeLinker().defaultLookup().find("syncfs").isEmpty())
+            return false;
+        MethodHandle syncfs = function("syncfs", ValueLayout.JAVA_INT);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(STATE);
+            return (int) syncfs.invokeExact(state, PageCache.NO_DESCRIPTOR) < 0
+                    && !PageCache.UNSUPPORTED.contains(state.get(ValueLayout.JAVA_INT, ERRNO_AT));
+        } catch (Throwable impossible) {
+            throw new IllegalStateException("a system call failed", impossible);
+        }
+    }
+
+    /** Syncs the file system that holds a path; false where the system has no such call, or refuses it. */
+    static boolean sync(Path path) throws IOException {
+        if (!isAvailable())
             return false;
         MethodHandle open = function("open", ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
         MethodHandle syncfs = function("syncfs", ValueLayout.JAVA_INT);

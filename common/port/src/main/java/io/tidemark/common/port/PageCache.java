@@ -38,11 +38,11 @@ final class PageCache {
     private static final long AT_FDCWD = -100;
     private static final long O_PATH_CLOEXEC = 0x280000;
     private static final long RESOLVE_CACHED = 0x20;
-    private static final int ENOENT = 2;
+    private static final int EAGAIN = 11;
     static final boolean IS_LINUX = PlatformDependent.normalizedOs().equals("linux");
 
-    /** EPERM (from a sandbox), EINVAL, ESPIPE, ENOSYS and EOPNOTSUPP. */
-    private static final Set<Integer> UNSUPPORTED = Set.of(1, 22, 29, 38, 95);
+    /** EPERM and EACCES (from a sandbox), EINVAL, ESPIPE, ENOSYS and EOPNOTSUPP. */
+    static final Set<Integer> UNSUPPORTED = Set.of(1, 13, 22, 29, 38, 95);
 
     /** Linked on first use, which other systems never reach. */
     private static final class Libc {
@@ -57,7 +57,7 @@ final class PageCache {
         static final MethodHandle MUNMAP = link("munmap",
                 FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_LONG));
         static final MethodHandle FADVISE = link("posix_fadvise",
-                FunctionDescriptor.ofVoid(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
         static final MethodHandle SYNC_FILE_RANGE = link("sync_file_range",
                 FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT),
                 Linker.Option.captureCallState("errno"));
@@ -159,11 +159,20 @@ final class PageCache {
             long skipped = address % pageBytes;
             MemorySegment pages = arena.allocate(Math.ceilDiv(skipped + length, pageBytes));
             if ((int) Libc.MINCORE.invokeExact(address - skipped, skipped + length, pages) != 0)
-                return DiskFile.UNKNOWN;
+                return refusesMincore() ? length : DiskFile.UNKNOWN;
             byte[] states = pages.toArray(JAVA_BYTE);
             int cached = 0;
             while (cached < states.length && (states[cached] & 1) != 0) cached++;
             return Math.clamp((long) cached * pageBytes - skipped, 0, length);
+        } catch (Throwable e) {
+            throw unexpected(e);
+        }
+    }
+
+    /** Asks about no pages, which fails only if the call itself is refused. */
+    static boolean refusesMincore() {
+        try {
+            return (int) Libc.MINCORE.invokeExact(0L, 0L, MemorySegment.NULL) != 0;
         } catch (Throwable e) {
             throw unexpected(e);
         }
@@ -180,24 +189,27 @@ final class PageCache {
 
     /** As {@link Disk#isNameCached}, by {@code openat2(2)} with RESOLVE_CACHED, which Linux has since 5.12. */
     static boolean isNameCached(Path path) {
-        if (!IS_LINUX)
-            return false;
+        return IS_LINUX && lookUp(path) != EAGAIN;
+    }
+
+    /** Returns the errno of a lookup among the cached names, or 0. */
+    static int lookUp(Path path) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(Libc.STATE);
             MemorySegment how = arena.allocateFrom(JAVA_LONG, O_PATH_CLOEXEC, 0, RESOLVE_CACHED);
             long opened = (long) Libc.SYSCALL.invokeExact(state, SYS_OPENAT2, AT_FDCWD,
                     arena.allocateFrom(path.toString()), how, how.byteSize());
-            return opened < 0 ? state.get(JAVA_INT, Libc.ERRNO_AT) == ENOENT
-                    : (int) Libc.CLOSE.invokeExact((int) opened) == 0;
+            return opened < 0 ? state.get(JAVA_INT, Libc.ERRNO_AT)
+                    : (int) Libc.CLOSE.invokeExact((int) opened);
         } catch (Throwable e) {
             throw unexpected(e);
         }
     }
 
-    /** Calls {@code posix_fadvise(2)}. The system is free to ignore advice, so a failure is ignored too. */
-    static void advise(int descriptor, long position, long length, int advice) {
+    /** Calls {@code posix_fadvise(2)}, and returns its errno or 0. The system is free to ignore advice. */
+    static int advise(int descriptor, long position, long length, int advice) {
         try {
-            Libc.FADVISE.invokeExact(descriptor, position, length, advice);
+            return (int) Libc.FADVISE.invokeExact(descriptor, position, length, advice);
         } catch (Throwable e) {
             throw unexpected(e);
         }
@@ -205,17 +217,21 @@ final class PageCache {
 
     /** As {@link DiskFile#writeBack}. */
     static void writeBack(int descriptor, long position, long length) throws IOException {
-        int errno;
+        int errno = syncRange(descriptor, position, length);
+        if (errno != 0 && !UNSUPPORTED.contains(errno))
+            throw new IOException("sync_file_range failed with errno " + errno);
+    }
+
+    /** Calls {@code sync_file_range(2)}, and returns its errno or 0. */
+    static int syncRange(int descriptor, long position, long length) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(Libc.STATE);
             int result = (int) Libc.SYNC_FILE_RANGE.invokeExact(state, descriptor, position, length,
                     WAIT_BEFORE_WRITE_WAIT_AFTER);
-            errno = result == 0 ? 0 : state.get(JAVA_INT, Libc.ERRNO_AT);
+            return result == 0 ? 0 : state.get(JAVA_INT, Libc.ERRNO_AT);
         } catch (Throwable e) {
             throw unexpected(e);
         }
-        if (errno != 0 && !UNSUPPORTED.contains(errno))
-            throw new IOException("sync_file_range failed with errno " + errno);
     }
 
     private static IllegalStateException unexpected(Throwable thrown) {

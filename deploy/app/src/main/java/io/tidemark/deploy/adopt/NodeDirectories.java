@@ -120,7 +120,8 @@ final class NodeDirectories implements AutoCloseable {
             each.markGaps();
         for (KafkaDirectory each : directories) {
             each.enter(Stage.PREPARED);
-            disk.syncFileSystem(each.path());
+            if (!disk.syncFileSystem(each.path()) && System.getProperty("os.name").equals("Linux"))
+                throw new IOException("Failed to flush " + each.path() + ": the system refuses syncfs");
         }
     }
 

@@ -8,6 +8,7 @@ import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.HaltingFaultHandler;
+import io.tidemark.common.port.NativeCallProbe;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
@@ -18,6 +19,7 @@ import io.tidemark.deploy.storage.KafkaStorage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -71,6 +73,7 @@ public final class NodeProcess {
             if (container != null)
                 container.onServing(config.nodeId(), node::notReadyBecause, out);
             out.flush();
+            probeNativeCalls(config);
             mayEnd.await();
         } catch (NodeStartException e) {
             LOG.debug("Failed to start the node", e);
@@ -85,6 +88,13 @@ public final class NodeProcess {
             stopped.countDown();
         }
         requireNoFatalError();
+    }
+
+    /** On a thread of its own, so that a slow disk delays neither the start nor the stop. */
+    private static void probeNativeCalls(NodeConfig config) {
+        List<Path> directories = config.roles().contains(NodeConfig.Role.BROKER) ? config.logDirs()
+                : List.of();
+        Thread.ofPlatform().name("native-calls").daemon().start(() -> NativeCallProbe.report(directories));
     }
 
     private void requireNoFatalError() throws CommandException {

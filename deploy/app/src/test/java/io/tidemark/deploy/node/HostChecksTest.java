@@ -48,6 +48,12 @@ class HostChecksTest {
     }
 
     @Test
+    void theUnitAllowsTheCallsForThePageCache() {
+        assertThat(Path.of("src/main/dist/systemd/tidemark.service")).content()
+                .containsPattern("(?m)^SystemCallFilter=@.* mincore").doesNotContain("RestrictSUIDSGID=");
+    }
+
+    @Test
     void rootIsWarnedOfTheDirectoryOfAnotherUser() throws IOException {
         Path data = Files.createDirectory(directory.resolve("my data"));
         if (Files.getAttribute(data, "unix:uid").equals(0))

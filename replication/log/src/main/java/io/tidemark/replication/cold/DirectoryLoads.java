@@ -96,7 +96,10 @@ final class DirectoryLoads {
     /** Blocks. It opens the file by its name, so that a passed range does not keep a deleted segment on the disk. */
     private void evict(PassedRange range) {
         try (DiskFile file = disk.open(range.file, Disk.Mode.READ)) {
-            file.evict(range.position, range.bytes);
+            // A system that reports no page as cached has had all of them loaded, also those that other readers need.
+            if (file.cachedBytes(range.position, 1) > 0
+                    || file.cachedBytes(range.position + range.bytes - 1, 1) > 0)
+                file.evict(range.position, range.bytes);
         } catch (IOException e) {
             LOG.debug("Failed to evict pages of {}: {}", range.file, e.toString());
         }

@@ -9,6 +9,7 @@ import io.tidemark.replication.pages.ReadThreads;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedScheduler;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,5 +41,27 @@ class DirectoryLoadsTest {
         loads.add(ColdReader.background(() -> {}), "next", () -> _ -> {});
 
         assertThat(evicted).isEqualTo(files.subList(0, PASSED_RANGES - keptRanges));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void nothingIsEvictedWhereTheSystemDoesNotTellWhatIsCached(boolean isHidden, int diskReads)
+            throws IOException {
+        SimulatedDisk simulated = new SimulatedDisk(1);
+        Path segment = Path.of("/0.log");
+        DiskFile file = simulated.open(segment, Disk.Mode.APPEND);
+        file.append(ByteBuffer.allocate(DirectoryLoads.RANGE_BYTES));
+        List<String> misses = new ArrayList<>();
+        simulated.pageCache().onMiss(misses::add);
+        if (isHidden)
+            simulated.pageCache().hide();
+        DirectoryLoads loads = new DirectoryLoads(new SimulatedScheduler(1).shard("shard"), simulated,
+                new ReadThreads(Runnable::run, Runnable::run), 0);
+        for (int i = 0; i < PASSED_RANGES; i++) loads.passed(segment, 0, DirectoryLoads.RANGE_BYTES);
+
+        loads.add(ColdReader.background(() -> {}), "next", () -> _ -> {});
+        file.read(ByteBuffer.allocate(1), 0);
+
+        assertThat(misses).hasSize(diskReads);
     }
 }

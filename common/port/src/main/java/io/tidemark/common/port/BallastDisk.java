@@ -17,10 +17,18 @@ public final class BallastDisk extends ForwardingDisk {
     /** The name of the file in each directory. */
     public static final String FILE_NAME = ".tidemark_ballast";
 
+    /**
+     * A second file, which is deleted when the disk is full again. A program that has filled it once will take the space of
+     * the first one too, and then XFS would refuse even the empty files that a start needs.
+     */
+    private static final String SPARE_NAME = FILE_NAME + "_spare";
+    private static final long SPARE_BYTES = 1 << 20;
+    private static final long MIN_BYTES_WITH_SPARE = 4 * SPARE_BYTES;
+
     /** A file system with less free space than this is full. XFS refuses a new file with about 200 KiB free. */
     private static final long FULL_BYTES = 512 << 10;
 
-    private static final int MAX_ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 4;
     private static final int PIECE_BYTES = 1 << 20;
 
     /** An operation that may need space. */
@@ -60,10 +68,15 @@ public final class BallastDisk extends ForwardingDisk {
      * @return whether it was created
      */
     public boolean load(Path directory, long bytes) throws IOException {
-        Path file = directory.resolve(FILE_NAME);
+        use(directory);
+        if (bytes >= MIN_BYTES_WITH_SPARE)
+            fill(directory.resolve(SPARE_NAME), SPARE_BYTES);
+        return fill(directory.resolve(FILE_NAME), bytes);
+    }
+
+    private boolean fill(Path file, long bytes) throws IOException {
         if (disk.exists(file) && disk.size(file) >= bytes)
             return false;
-        use(directory);
         try (DiskFile open = disk.open(file, Mode.APPEND)) {
             for (long size = open.size(); size < bytes; size += PIECE_BYTES)
                 open.append(ByteBuffer.allocate((int) Math.min(PIECE_BYTES, bytes - size)));
@@ -88,7 +101,7 @@ public final class BallastDisk extends ForwardingDisk {
             try {
                 return operation.run();
             } catch (IOException e) {
-                release(attempt > 1 && Disk.lackedSpace(e) ? directory : null);
+                release(before, attempt > 1 && Disk.lackedSpace(e) ? directory : null);
                 boolean lackedSpace = releases != before || Disk.lackedSpace(e);
                 if (!lackedSpace || attempt == MAX_ATTEMPTS)
                     throw e;
@@ -114,10 +127,13 @@ public final class BallastDisk extends ForwardingDisk {
      * finds the space free, and tries again; threads get here only when an operation has failed.
      */
     @SuppressWarnings("NonAtomicOperationOnVolatileField") // Only changed here.
-    private synchronized void release(@Nullable Path knownFull) {
+    private synchronized void release(int releasesBefore, @Nullable Path knownFull) {
+        if (releases != releasesBefore)
+            return;
         for (Path directory : directories) {
-            Path file = directory.resolve(FILE_NAME);
             try {
+                Path first = directory.resolve(FILE_NAME);
+                Path file = disk.exists(first) ? first : directory.resolve(SPARE_NAME);
                 if (disk.exists(file)
                         && (directory.equals(knownFull) || disk.usableBytes(directory) < FULL_BYTES)) {
                     disk.delete(file);

@@ -127,4 +127,18 @@ class BallastDiskTest {
         assertThat(below.exists(BALLAST)).isFalse();
         assertThat(below.exists(other.resolve(BallastDisk.FILE_NAME))).isTrue();
     }
+
+    @Test
+    void aWriteIsAlsoCompletedAfterAnotherProgramHasTakenTheFreedSpace() throws IOException {
+        below.faults().limitBytes(DATA, 6 << 20);
+        disk.load(DATA, 4 << 20);
+        try (DiskFile other = below.open(DATA.resolve("other"), Mode.APPEND);
+                DiskFile file = disk.open(FILE, Mode.APPEND)) {
+            for (int i = 0; i < 2; i++) {
+                other.append(ByteBuffer.allocate((int) below.usableBytes(DATA)));
+                file.append(ByteBuffer.allocate(10));
+            }
+            assertThat(file.size()).isEqualTo(20);
+        }
+    }
 }

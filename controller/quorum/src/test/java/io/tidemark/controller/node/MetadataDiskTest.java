@@ -74,7 +74,7 @@ class MetadataDiskTest {
     @Test
     void theLogGoesOnInTheSpaceOfTheBallast() throws IOException {
         assertThat(below.size(BALLAST)).isEqualTo((long) BALLAST_MIB * MIB);
-        write(below, "other", (DISK_MIB - BALLAST_MIB) * MIB);
+        write(below, "other", (int) below.usableBytes(DATA));
         checkAgain();
         assertThat(log.messages()).hasSize(1).first().asString()
                 .startsWith("The disk of the metadata log, /metadata, is full: 0 MiB of 64 are free");

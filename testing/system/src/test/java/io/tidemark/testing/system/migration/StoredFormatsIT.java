@@ -111,7 +111,7 @@ class StoredFormatsIT {
             else
                 assertThat(cluster.nodes().process(1).terminate()).isZero();
         }
-        Command.in(home, "tar", "-czf", archive.toString(), "--exclude=.tidemark_ballast", "data-1", "store",
+        Command.in(home, "tar", "-czf", archive.toString(), "--exclude=.tidemark_ballast*", "data-1", "store",
                 CONTENTS).output();
     }
 

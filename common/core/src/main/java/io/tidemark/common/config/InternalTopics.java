@@ -25,7 +25,7 @@ public final class InternalTopics {
 
     private InternalTopics() {}
 
-    /** @param topic one of {@link #NAMES} */
+    /** Returns the key that sets the replication factor of one of the {@link #NAMES}. */
     public static ConfigKey<Integer> factorKey(String topic) {
         return Objects.requireNonNull(FACTOR_KEYS.get(topic), topic);
     }

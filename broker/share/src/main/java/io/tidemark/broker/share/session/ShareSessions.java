@@ -62,12 +62,13 @@ public final class ShareSessions implements MetricSource {
      */
     public void serve(ClientConnection connection, ShareSessionKey key, int epoch,
             Consumer<ShareSession> handler, Consumer<Errors> refused) {
+        ShareSession session = find(key);
         if (epoch == ShareRequestMetadata.INITIAL_EPOCH)
             begin(connection, key).ifPresentOrElse(handler,
                     () -> refused.accept(Errors.SHARE_SESSION_LIMIT_REACHED));
         else if (epoch < ShareRequestMetadata.FINAL_EPOCH)
             refused.accept(Errors.INVALID_SHARE_SESSION_EPOCH);
-        else if (find(key) instanceof ShareSession session)
+        else if (session != null)
             session.shard().dispatch(() -> resume(session, epoch, handler, refused),
                     () -> refused.accept(Errors.SHARE_SESSION_NOT_FOUND));
         else

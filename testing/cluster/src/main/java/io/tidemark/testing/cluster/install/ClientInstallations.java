@@ -33,7 +33,7 @@ public final class ClientInstallations {
         return debian(name, null, packages);
     }
 
-    /** @param release the code name of a release of Debian; null for the system's */
+    /** Unpacks packages of the release of Debian with this code name, or of the system's if that is null. */
     public DebianPackages debian(String name, @Nullable String release, List<String> packages)
             throws IOException, InterruptedException, NotInstalled {
         return new DebianPackages(

@@ -80,8 +80,10 @@ final class FetchSizer {
     private int resize(long memoryBytes) {
         long nowNanos = clock.monotonicNanos();
         long targetNanos = Math.max(1, lane.weight()) * targetNanos(roundTrip.recentNanos());
-        double factor = receivedBytes < size / FULL_ONE_IN ? 1
-                : Math.clamp(targetNanos / (double) Math.max(1, nowNanos - sentNanos), 0.5, 2);
+        // A slow response shrinks the size even if it was not full. Otherwise the leader would take this follower for distant.
+        double factor = Math.clamp(targetNanos / (double) Math.max(1, nowNanos - sentNanos),
+                receivedBytes < Math.min(size, MIN_BYTES) / FULL_ONE_IN ? 1 : 0.5,
+                receivedBytes < size / FULL_ONE_IN ? 1 : 2);
         sentNanos = nowNanos;
         return setSize(Math.min((long) (size * factor), memoryBytes));
     }

@@ -66,6 +66,11 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void slowFollowerIsNotTakenForDistantBecauseItsFetchesHaveGrown() {
+        new OverloadScenario.SlowFollower().accept(81);
+    }
+
+    @Test
     void followerIsNotTakenForSlowBecauseItHasCaughtUp() {
         new OverloadScenario.CatchUp().accept(41);
     }

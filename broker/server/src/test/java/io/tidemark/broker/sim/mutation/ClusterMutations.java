@@ -133,7 +133,7 @@ public final class ClusterMutations {
                     ContractScenarios.StopWithBacklog.class,
                     0, "io.tidemark.broker.node.BacklogDrain", "left = drain();", "left = List.of();"),
             new Mutation("a write with a short timeout is appended too late for its replication",
-                    ContractScenarios.MixedClients.class, 34, RECORDS + "PartitionAppend",
+                    ContractScenarios.MixedClients.class, 39, RECORDS + "PartitionAppend",
                     "risksDuplicate() ? REPLICATION_RESERVE_MS : 0", "0"),
             new Mutation("partial batches waste a follower's link", ContractScenarios.OutrunFollowers.class,
                     45,

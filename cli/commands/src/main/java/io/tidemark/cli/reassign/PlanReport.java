@@ -44,6 +44,11 @@ final class PlanReport implements PlanView {
                     DataSize.format(each.bytesIn()), DataSize.format(each.bytesOut()), each.leaders(),
                     each.newLeaders());
         brokers.print(out, "");
+        long sharing = plan.countSharingARack(layout);
+        if (sharing > 0)
+            out.printf(
+                    "%nBrokers are down, and %s will have replicas that share a rack. Run 'tidemark balance' when they are back.%n",
+                    ConsoleText.count(sharing, "partition"));
     }
 
     @Override

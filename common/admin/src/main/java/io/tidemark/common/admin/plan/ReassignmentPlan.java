@@ -1,11 +1,15 @@
 package io.tidemark.common.admin.plan;
 
+import io.tidemark.common.balance.RackLimit;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Partitions and their new replicas, ordered by topic and number. */
@@ -20,6 +24,22 @@ public record ReassignmentPlan(List<PlannedMove> moves) {
 
     public long bytesToCopy() {
         return moves.stream().mapToLong(PlannedMove::bytesToCopy).sum();
+    }
+
+    /** Returns how many partitions get more replicas in one rack than necessary, because other racks are down. */
+    public long countSharingARack(ReplicaLayout layout) {
+        List<LayoutBroker> usable = layout.brokers().stream()
+                .filter(each -> each.rack() != null && !each.isAvoided()).toList();
+        if (usable.stream().allMatch(LayoutBroker::isRunning))
+            return 0;
+        int[] racks = rackSizes(usable.stream());
+        return moves.stream().filter(move -> Arrays
+                .stream(rackSizes(usable.stream().filter(each -> move.to().contains(each.id()))))
+                .anyMatch(replicas -> replicas > RackLimit.of(racks, move.to().size()))).count();
+    }
+
+    private static int[] rackSizes(Stream<LayoutBroker> brokers) {
+        return RackLimit.sizes(brokers.map(each -> Objects.requireNonNull(each.rack())));
     }
 
     /** What changes on each broker of a layout, ordered by id; brokers with no change included. */

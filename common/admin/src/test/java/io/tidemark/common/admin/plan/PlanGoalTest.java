@@ -66,6 +66,17 @@ class PlanGoalTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void planCountsThePartitionsThatShareARackWhileAnotherIsDown(boolean isRunning) throws Exception {
+        ReplicaLayout layout = new ReplicaLayout(
+                List.of(new LayoutBroker(1, "a", true), new LayoutBroker(2, "a", true),
+                        new LayoutBroker(3, "b", true), new LayoutBroker(4, "c", isRunning)),
+                List.of(partition("t", 0, 0, 1), partition("t", 1, 0, 3)));
+        assertThat(PlanGoal.spreadOverAll(layout).withFactor(3).plan(layout).countSharingARack(layout))
+                .isEqualTo(isRunning ? 0 : 2);
+    }
+
     @Test
     void withoutRacksTheSharesOfEachTopicAndInTotalAreEven() throws Exception {
         for (long seed = 0; seed < SEEDS; seed++) {

@@ -60,11 +60,12 @@ public final class BalancePlanner {
         return new BalancePlan(draft.moves(), before, draft.shares(), obstacles);
     }
 
-    /** Plans further replicas for those partitions of some topics that have fewer than a factor. Nothing else changes. */
+    /** Plans further replicas for those partitions of some topics that have fewer than a factor, and spreads their leaders. */
     public static BalancePlan raise(BalanceInput input, Set<String> topics, int factor) {
         BalanceDraft draft = new BalanceDraft(input);
         List<BrokerShare> before = draft.shares();
         new RequiredMoves(draft, new TopicShares(draft)).raise(topics, factor);
+        new EvenTopics(draft).moveLeaders(draft::isChanged);
         return new BalancePlan(draft.moves(), before, draft.shares(), List.of());
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BalancePlannerTest {
@@ -213,5 +214,18 @@ class BalancePlannerTest {
                 .isLessThanOrEqualTo(Evenness.TOLERANCE);
         assertThat(deviation(input, plan.after(), BrokerShare::leaders))
                 .isLessThanOrEqualTo(Evenness.TOLERANCE);
+    }
+
+    @Test
+    void raisedTopicGetsPreferredLeadersOnTheNewBrokers() {
+        BalanceInput input = new BalanceInput(
+                IntStream.range(0, 3)
+                        .mapToObj(id -> new BalanceBroker(id, null, BrokerRole.ACTIVE, Long.MAX_VALUE))
+                        .toList(),
+                IntStream.range(0, 6)
+                        .mapToObj(each -> new BalancePartition("t", each, List.of(0), 0, 0, true)).toList());
+        assertThat(BalancePlanner.raise(input, Set.of("t"), 3).moves())
+                .map(each -> each.replicas().getFirst())
+                .containsExactlyInAnyOrder(0, 0, 1, 1, 2, 2);
     }
 }

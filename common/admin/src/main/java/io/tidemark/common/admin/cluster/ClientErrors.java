@@ -52,6 +52,11 @@ final class ClientErrors {
             return "Failed to log in by Kerberos: " + KerberosFailure.describe(cause);
         String reason = reason(cause);
         return switch (cause) {
+            case TimeoutException _ when reason
+                    .contains("FIND_COORDINATOR") && !reason.contains("node assignment") ->
+                "The cluster at " + servers
+                        + " did not answer in time with a coordinator; 'tidemark cluster status' shows whether its internal topic"
+                        + " lacks brokers or a leader";
             case TimeoutException _ -> "The cluster at " + servers + " did not answer in time (" + reason
                     + "); its nodes may be starting, wait for stalled disks, have too many connections, or require security settings from --command-config";
             case AuthenticationException _ ->

@@ -48,6 +48,13 @@ final class InternalTopicFindings {
                 status.getShortage(), InternalTopics.remedy(status.getTopic()));
     }
 
+    private static String firstStep(Wanted wanted, boolean isPossible) {
+        if (!isPossible)
+            return "Add brokers, then run";
+        return wanted.isConfigured() ? "Run"
+                : "The controllers add replicas when brokers join. If this lasts, run";
+    }
+
     private static HealthFinding tooFewReplicas(List<String> topics, Wanted wanted, int brokers) {
         boolean isPossible = brokers >= wanted.factor();
         List<String> keys = topics.stream().map(each -> InternalTopics.factorKey(each).name()).distinct()
@@ -60,7 +67,7 @@ final class InternalTopicFindings {
                         wanted.isConfigured() ? "value" : "default", Wording.list(keys)),
                 "Offsets, transactions or schemas can be lost with fewer disks than intended.",
                 "%s 'tidemark reassign run --topics %s --replicas %d --throttle 50MB'.".formatted(
-                        isPossible ? "Run" : "Add brokers, then run", String.join(",", topics),
+                        firstStep(wanted, isPossible), String.join(",", topics),
                         wanted.factor()));
     }
 }

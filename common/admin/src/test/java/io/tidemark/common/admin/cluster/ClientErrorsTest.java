@@ -22,6 +22,14 @@ class ClientErrorsTest {
     }
 
     @Test
+    void missingCoordinatorPointsToTheStatus() {
+        assertThat(ClientErrors.toCommandException("host:9092", Map.of(), Errors.REQUEST_TIMED_OUT
+                .exception(
+                        "Call(callName=describeConsumerGroups(api=FIND_COORDINATOR), tries=12228) timed out")))
+                .hasMessageContainingAll("coordinator", "tidemark cluster status");
+    }
+
+    @Test
     void aControllersPortIsNamedAsSuch() {
         assertThat(ClientErrors.toCommandException("host:9093", Map.of(),
                 new UnsupportedVersionException("The node does not support METADATA")))

@@ -21,7 +21,7 @@ class InternalTopicFindingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, DEGRADED, 3, Run", "0, NOTICE, 3, Run", "4, NOTICE, 4, Add brokers"})
+    @CsvSource({"3, DEGRADED, 3, Run", "0, NOTICE, 3, The controllers add", "4, NOTICE, 4, Add brokers"})
     void oneCommandMendsAllTopics(int configured, Severity severity, int replicas, String firstStep) {
         assertThat(withOneReplica(configured)).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(severity);

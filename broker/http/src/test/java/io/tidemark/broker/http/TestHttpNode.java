@@ -147,6 +147,7 @@ final class TestHttpNode implements HttpApplication {
         access = new AccessImage(none.scram().plus(key, ScramCredentialChanged.newBuilder()
                 .setSalt(ByteString.copyFrom(credential.salt())).setIterations(credential.iterations())
                 .setStoredKey(ByteString.copyFrom(credential.storedKey())).build()), none.aclsById(),
+                none.aclKeys(),
                 none.tokens(), none.digests());
     }
 

@@ -207,6 +207,7 @@ class ServerMechanismsTest {
                 .setStoredKey(ByteString.copyFrom(credential.storedKey()))
                 .setServerKey(ByteString.copyFrom(credential.serverKey()))
                 .setIterations(credential.iterations()).build()), ClusterImage.EMPTY.access().aclsById(),
+                ClusterImage.EMPTY.access().aclKeys(),
                 ClusterImage.EMPTY.access().tokens(), ClusterImage.EMPTY.access().digests());
     }
 

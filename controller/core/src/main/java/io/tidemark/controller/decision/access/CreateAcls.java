@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.access;
 
 import io.tidemark.common.access.AclValidation;
 import io.tidemark.common.access.StandardAcl;
+import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -14,8 +15,10 @@ import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
@@ -33,16 +36,15 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
     @Override
     public ControllerResult<CreateAclsResponseData> decide(ClusterImage image, CreateAclsRequestData request,
             DecisionContext context) {
-        Set<StandardAcl> existing = new HashSet<>();
-        image.access().acls().forEach(event -> existing.add(StandardAcl.of(event)));
-        Set<Uuid> ids = new HashSet<>(image.access().aclsById().keySet());
+        Set<StandardAcl> existing = similarAcls(image.access(), request);
+        Set<Uuid> ids = new HashSet<>();
         BoundedBatch batch = new BoundedBatch();
         CreateAclsResponseData response = new CreateAclsResponseData();
         for (AclCreation creation : request.creations()) {
             StandardAcl standardAcl = StandardAcl.of(creation);
             Optional<Refusal> refusal = refuse(standardAcl);
             if (refusal.isEmpty() && !existing.contains(standardAcl)) {
-                if (batch.add(List.of(added(standardAcl, newId(ids, context.randomness())))))
+                if (batch.add(List.of(added(standardAcl, newId(image.access(), ids, context.randomness())))))
                     existing.add(standardAcl);
                 else
                     refusal = Optional.of(BoundedBatch.tooLarge());
@@ -52,6 +54,14 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
                     .setErrorMessage(refusal.map(Refusal::why).orElse(null)));
         }
         return new ControllerResult<>(batch.records(), response);
+    }
+
+    /** Returns the stored ACLs that have the principal and the resource name of a requested one. */
+    private static Set<StandardAcl> similarAcls(AccessImage access, CreateAclsRequestData request) {
+        return request.creations().stream().map(each -> Map.entry(each.principal(), each.resourceName()))
+                .distinct()
+                .flatMap(names -> access.acls(names.getKey(), names.getValue()).stream())
+                .map(StandardAcl::of).collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Returns the record that adds an ACL. */
@@ -70,9 +80,9 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
     }
 
     /** Returns an unused id. If the randomness repeats itself, the next free one. */
-    private static Uuid newId(Set<Uuid> ids, Randomness randomness) {
+    private static Uuid newId(AccessImage access, Set<Uuid> ids, Randomness randomness) {
         Uuid id = new Uuid(randomness.nextLong(), randomness.nextLong());
-        while (Uuid.RESERVED.contains(id) || !ids.add(id))
+        while (Uuid.RESERVED.contains(id) || access.aclsById().containsKey(id) || !ids.add(id))
             id = new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits() + 1);
         return id;
     }

@@ -1,6 +1,7 @@
 package io.tidemark.controller.decision.access;
 
 import io.tidemark.common.access.StandardAcl;
+import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.AclRemoved;
@@ -12,6 +13,7 @@ import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,10 +33,10 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Removes the ACLs that match the filters (KIP-140, KIP-290). An ACL that matches several filters is in the result of
- * each, and removed once. Each filter takes time with the number of ACLs.
+ * each, and removed once. A filter without a principal or an exact resource name scans all ACLs.
  */
 public final class DeleteAcls implements Decision<DeleteAclsRequestData, DeleteAclsResponseData> {
-    /** The most filters of a request, since each one is applied to all ACLs. */
+    /** The most filters of a request, since each one may be applied to all ACLs. */
     static final int MAX_FILTERS = 1_000;
 
     @Override
@@ -61,7 +63,7 @@ public final class DeleteAcls implements Decision<DeleteAclsRequestData, DeleteA
                     "The filter has an unknown type, operation or permission."));
         DeleteAclsFilterResult result = new DeleteAclsFilterResult();
         List<MetadataRecord> records = new ArrayList<>();
-        for (AclAdded event : image.access().acls()) {
+        for (AclAdded event : candidates(image.access(), wanted)) {
             StandardAcl standardAcl = StandardAcl.of(event);
             if (!filter.matches(standardAcl.toBinding()))
                 continue;
@@ -74,6 +76,12 @@ public final class DeleteAcls implements Decision<DeleteAclsRequestData, DeleteA
             return refused(BoundedBatch.tooLarge());
         records.forEach(record -> removed.add(record.getAclRemoved().getId()));
         return result;
+    }
+
+    private static Collection<AclAdded> candidates(AccessImage access, DeleteAclsFilter wanted) {
+        boolean isExact = wanted.principalFilter() != null && wanted.resourceNameFilter() != null
+                && wanted.patternTypeFilter() != PatternType.MATCH.code();
+        return isExact ? access.acls(wanted.principalFilter(), wanted.resourceNameFilter()) : access.acls();
     }
 
     private static AclBindingFilter filter(DeleteAclsFilter wanted) {

@@ -6,9 +6,12 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
+import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.CreateAclsRequestData;
@@ -214,5 +217,33 @@ class AclsTest {
     private static List<DeleteAclsMatchingAcl> matched(
             ControllerResult<DeleteAclsResponseData> controllerResult, int filter) {
         return controllerResult.response().filterResults().get(filter).matchingAcls();
+    }
+
+    @LevelCost.Check
+    void theCostOfAddingAndRemovingAnAclStaysLevel() {
+        AtomicReference<ClusterImage> newest = new AtomicReference<>(image);
+        DecisionContext context = ClusterImages.context();
+        LevelCost.require(2_000, i -> {
+            AclCreation acl = i % 2 == 0 ? rule("t" + i) : rule("t").setPrincipal("User:" + i);
+            CreateAclsRequestData request = new CreateAclsRequestData().setCreations(List.of(acl));
+            newest.set(newest.get().replay(new CreateAcls().decide(newest.get(), request, context).records(),
+                    image.endOffset()).after());
+            assertThat(delete(newest.get(), filter().setResourceNameFilter(acl.resourceName())
+                    .setPrincipalFilter(acl.principal())).records()).hasSize(1);
+        });
+    }
+
+    @Test
+    void aFilterWithANameAndAPrincipalRemovesAllItsMatchesAndNoOthers() {
+        ClusterImage before = created(image, deny("orders"), rule("orders").setHost("10.0.0.1"), rule("*"));
+        DeleteAclsFilter named = filter().setResourceNameFilter("orders").setPrincipalFilter("User:alice");
+        assertThat(delete(before, named).records()).hasSize(3);
+        assertThat(delete(before, named.duplicate().setHostFilter("*")).records()).hasSize(2);
+        assertThat(delete(before, named.duplicate().setPatternTypeFilter(PatternType.MATCH.code())).records())
+                .hasSize(5);
+
+        ClusterImage after = ClusterImages.replayed(before, delete(before, named).records());
+        assertThat(delete(after, named).records()).isEmpty();
+        assertThat(create(after, rule("orders")).records()).hasSize(1);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.tidemark.replication.repair.RepairResponse;
+import io.tidemark.sim.LevelCost;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -296,5 +297,16 @@ class CoordinatorTest {
         it.assign(CoordinatorFixture.OTHER, 1, 2);
         it.passMs(2_000);
         assertThat(machine.events).endsWith("one rang", "ended: NOT_COORDINATOR");
+    }
+
+    @LevelCost.Check
+    void theCostOfAnUncommittedBatchStaysLevel() {
+        LevelCost.require(CoordinatorLog.MAX_UNCOMMITTED, i -> {
+            it.add("a");
+            // The partition takes further appends once these have timed out; their batches stay uncommitted.
+            if (i % 1_000 == 0)
+                it.passMs(1_000);
+        });
+        assertThat(it.states().getLast().size()).isEqualTo(CoordinatorLog.MAX_UNCOMMITTED);
     }
 }

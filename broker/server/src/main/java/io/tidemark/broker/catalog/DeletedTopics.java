@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DeletedTopics {
     /** How many topics wait at most; the objects of others are left to {@code tidemark tier sweep}. */
-    private static final int MAX_WAITING = 100_000;
+    static final int MAX_WAITING = 100_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);
 

@@ -103,7 +103,8 @@ final class BrokerServices {
                 new HostedLogService(replicas.host(), context.images()),
                 new BackpressureService(replicas.host()), new InternalTopicService(broker),
                 new UnprotectedTopics(replicas.host(), context.images(), broker.clock()),
-                new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),
+                new TrafficHistory(broker, network.counters()),
+                new MetadataHistory(broker.config().nodeId(), broker.clock()),
                 new ClientsService(broker, network, faults),
                 new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()),
                 slowDisks);

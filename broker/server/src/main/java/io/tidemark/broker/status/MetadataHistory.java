@@ -3,7 +3,6 @@ package io.tidemark.broker.status;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationRule;
-import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -19,7 +18,7 @@ import org.apache.kafka.common.acl.AclOperation;
 /** Keeps the recent changes of the metadata. Written by the shard that applies them; read on any thread. */
 public final class MetadataHistory implements BrokerService {
     /** For each of the two lists, so that the topics of a failover do not push out its cause. */
-    private static final int MAX_EVENTS = 500;
+    static final int MAX_EVENTS = 500;
 
     private final int nodeId;
     private final Clock clock;
@@ -31,9 +30,9 @@ public final class MetadataHistory implements BrokerService {
     /** What a node replays at its start has happened at other times. */
     private boolean isCaughtUp;
 
-    public MetadataHistory(BrokerContext broker) {
-        nodeId = broker.config().nodeId();
-        clock = broker.clock();
+    public MetadataHistory(int nodeId, Clock clock) {
+        this.nodeId = nodeId;
+        this.clock = clock;
     }
 
     @Override

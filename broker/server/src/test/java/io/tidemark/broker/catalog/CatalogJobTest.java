@@ -2,6 +2,8 @@ package io.tidemark.broker.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.CommittedState;
 import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupLogFormat;
@@ -12,6 +14,7 @@ import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.replication.objectstore.Contents;
@@ -23,6 +26,7 @@ import io.tidemark.replication.objectstore.Transfers;
 import io.tidemark.replication.tier.FaultyStore;
 import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.PartitionClaim;
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedScheduler;
@@ -34,11 +38,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Clusters of one broker, which all have the same cluster id, and share a store. */
 class CatalogJobTest {
@@ -394,5 +400,19 @@ class CatalogJobTest {
         pass(70_000);
         assertThat(names()).isEqualTo(before);
         assertThat(topics()).singleElement().satisfies(topic -> assertThat(topic.configs()).hasSize(1));
+    }
+
+    @LevelCost.Check
+    void theCostOfQueuingADeletedTopicStaysLevel() {
+        Cluster cluster = new Cluster(1).withOrders(0);
+        TopicImage orders = Objects.requireNonNull(cluster.images.get().topics().topic(ORDERS));
+        DeletedTopics deleted = new DeletedTopics(catalog, cluster.writer);
+        Logger log = (Logger) LoggerFactory.getLogger(DeletedTopics.class);
+        log.setLevel(Level.OFF);
+        try {
+            LevelCost.require(DeletedTopics.MAX_WAITING, _ -> deleted.add(orders));
+        } finally {
+            log.setLevel(null);
+        }
     }
 }

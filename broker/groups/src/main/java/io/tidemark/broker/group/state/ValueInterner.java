@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueInterner {
     /** A power of two. */
-    private static final int CAPACITY = 4_096;
+    static final int CAPACITY = 4_096;
 
     private final @Nullable Object[] seen = new @Nullable Object[CAPACITY];
 

@@ -7,6 +7,7 @@ import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SELF;
 import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.LoggedLines;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -190,5 +191,14 @@ class LetterRetriesTest {
             fixture.passMs(1);
         }
         return letters;
+    }
+
+    @LevelCost.Check
+    void theCostOfAWaitingLetterStaysLevel() {
+        LevelCost.require(LetterQueue.MAX_LETTERS, i -> {
+            fixture.reject(0, i, i);
+            fixture.passMs(0);
+        });
+        assertThat(fixture.sent).hasSize(1);
     }
 }

@@ -13,9 +13,11 @@ import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.RecordCodec;
 import io.tidemark.common.metadata.record.ScramCredentialRemoved;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.sim.LevelCost;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -147,5 +149,24 @@ class UnknownFieldsTest {
         return UnknownFieldSet.newBuilder()
                 .addField(number, UnknownFieldSet.Field.newBuilder().addVarint(value).build())
                 .build();
+    }
+
+    @LevelCost.Check
+    void theCostOfAnUnknownRecordStaysLevel() {
+        MetadataRecord unknown = Events.record().setUnknownFields(UnknownFieldSet.newBuilder()
+                .addField(700, UnknownFieldSet.Field.newBuilder()
+                        .addLengthDelimited(ByteString.copyFrom(new byte[32 << 10])).build())
+                .build()).build();
+        int fit = (int) (UnknownRecords.MAX_BYTES / unknown.getSerializedSize());
+        AtomicReference<ClusterImage> image = new AtomicReference<>(IMAGE);
+        LevelCost.require(fit, i -> {
+            if (i < fit) {
+                ClusterDelta delta = image.get().replay(List.of(unknown), IMAGE.endOffset());
+                assertThat(delta.isEmpty()).isFalse();
+                image.set(delta.after());
+            } else {
+                assertThatThrownBy(() -> image.get().replay(unknown)).isInstanceOf(ContradictingRecord.class);
+            }
+        });
     }
 }

@@ -6,9 +6,11 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.QuotaEntity;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
+import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntityData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
@@ -151,5 +153,13 @@ class AlterClientQuotasTest {
     private static List<Errors> errors(ControllerResult<AlterClientQuotasResponseData> controllerResult) {
         return controllerResult.response().entries().stream().map(each -> Errors.forCode(each.errorCode()))
                 .toList();
+    }
+
+    @LevelCost.Check
+    void theCostOfStoringAQuotaStaysLevel() {
+        AtomicReference<ClusterImage> image = new AtomicReference<>(ClusterImage.EMPTY);
+        LevelCost.require(2_000, i -> image.set(image.get().replay(
+                decide(image.get(), entry(of("user", "u" + i), set("producer_byte_rate", 1))).records(), i)
+                .after()));
     }
 }

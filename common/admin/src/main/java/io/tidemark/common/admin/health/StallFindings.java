@@ -16,7 +16,8 @@ import org.apache.kafka.common.TopicPartition;
 /** Puts into words why the active controller leaves leaders on a stalled broker, or moves them. It applies no rules. */
 final class StallFindings {
     /** What the partitions of one finding have in common. */
-    private record StallOutcome(int broker, Reason reason, boolean isShardStuck, long untilMs) {}
+    private record StallOutcome(int broker, Reason reason, boolean isShardStuck, long untilMs,
+            long movedAfterSeconds) {}
 
     private StallFindings() {}
 
@@ -31,7 +32,9 @@ final class StallFindings {
             for (StallVerdict verdict : verdicts == null ? ofLoneLeader(each, diagnosis)
                     : verdicts.values()) {
                 StallOutcome outcome = new StallOutcome(verdict.getBrokerId(), verdict.getReason(),
-                        verdict.getStuckShard(), verdict.getUntilMs());
+                        verdict.getStuckShard(), verdict.getUntilMs(),
+                        verdict.getReason() == Reason.MOVED
+                                ? TimeUnit.MILLISECONDS.toSeconds(verdict.getStalledMs()) : 0);
                 partitions.computeIfAbsent(outcome, _ -> new ArrayList<>()).add(each);
                 stalledMs.merge(outcome, verdict.getStalledMs(), Math::max);
             }

@@ -46,6 +46,15 @@ class StallFindingsTest {
     }
 
     @Test
+    void partitionsThatMovedAtDifferentTimesAreReportedApart() {
+        relay(2, Reason.MOVED, 1_700);
+        relay(2, Reason.MOVED, 8_300).setPartitions(0, 1);
+        assertThat(cluster.findings()).extracting(HealthFinding::problem).satisfiesExactlyInAnyOrder(
+                first -> assertThat(first).contains("orders-0", "1.7 s"),
+                second -> assertThat(second).contains("orders-1", "8.3 s"));
+    }
+
+    @Test
     void onlyThePartitionsThatWereAskedForAreExplained() {
         relay(2, Reason.DELAYED, 4_200).addPartitions(1);
         ObservedCluster all = cluster.build();

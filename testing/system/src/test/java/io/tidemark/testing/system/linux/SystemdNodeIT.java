@@ -24,18 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SystemdNodeIT {
     private static final int RECORDS = 2_400;
-    /** The emulator is tens of times slower than its host. */
-    private static final String TIMEOUTS = """
-            controller.quorum.election.timeout.ms=20000
-            controller.quorum.fetch.timeout.ms=20000
-            broker.session.timeout.ms=300000
-            """;
     private static final String INSTALL = """
             dpkg --install /mnt/tidemark_*.deb
             install -d -o tidemark /srv/data
             cd /etc/tidemark
             sed -i 's,^log.dirs=.*,log.dirs=/srv/data,' server.properties
-            cat /mnt/timeouts.properties >> server.properties
             printf '%s\\n' JAVA_HOME=/mnt/java TIDEMARK_OPTS=-XX:TieredStopAtLevel=1 >> environment
             cd /etc/systemd/system
             mkdir tidemark.service.d
@@ -47,11 +40,14 @@ class SystemdNodeIT {
             until tidemark-health &> /dev/null; do kill -0 $node; sleep 5; done""";
     private static final String LOG_SINCE_START = "journalctl --output cat"
             + " _SYSTEMD_INVOCATION_ID=$(systemctl show --value -p InvocationID tidemark)";
-    /** XFS refuses a new file while it still reports free space. */
+    /** XFS refuses a new file while it still reports free space. Files of one block leave room for none. */
     private static final String FILL_VOLUME = """
             mkdir /srv/other
             fallocate --length $(($(df --output=avail /srv | tail -1) - 2048))K /srv/other/large
-            ! split --bytes 20000 /dev/zero /srv/other/small
+            for round in 1 2 3; do
+              ! split --bytes 4096 /dev/zero /srv/other/small-$round-
+              sync
+            done
             df /srv""";
 
     private static DebianMachine machine;
@@ -64,7 +60,6 @@ class SystemdNodeIT {
         // A JDK of Debian has links into /etc, and some that lead nowhere.
         Command.in(files, "bash", "-c", "cp -rL \"$0\" java; java/bin/java -version",
                 System.getProperty("java.home")).output();
-        Files.writeString(files.resolve("timeouts.properties"), TIMEOUTS);
         machine = new DebianMachine(directory);
         assertThat(machine.shell("uname -r; stat -fc %T /sys/fs/cgroup /srv")).endsWith("cgroup2fs\nxfs");
         machine.shell(INSTALL);

@@ -516,7 +516,7 @@
           </execution>
         </executions>
         <configuration>
-          <argLine>${coverage.agent} ${surefire.memory} ${surefire.start} -XX:TieredStopAtLevel=${surefire.compiler} -Dtidemark.fork=${surefire.forkNumber} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${leak.records} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.io.tmpdir=${project.build.directory}"</argLine>
+          <argLine>${coverage.agent} ${surefire.memory} ${surefire.start} -XX:TieredStopAtLevel=${surefire.compiler} -Dtidemark.fork=${surefire.forkNumber} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${leak.records} --add-opens=java.base/jdk.internal.vm=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.io.tmpdir=${project.build.directory}"</argLine>
           <forkCount>${surefire.forkCount}</forkCount>
           <!-- The classes that take longest come early, so that no JVM is left alone with one at the end. -->
           <runOrder>reversealphabetical</runOrder>

@@ -19,6 +19,7 @@ public final class SimulatedProcess {
     private final Set<Runnable> exitActions = new LinkedHashSet<>();
     private Runnable onCrash = () -> {};
     private @Nullable SimulatedDisk disk;
+    private boolean mayBlock;
     private boolean dead;
 
     SimulatedProcess(SimulatedScheduler scheduler, String name) {
@@ -40,7 +41,7 @@ public final class SimulatedProcess {
      * refused with a {@link java.util.concurrent.RejectedExecutionException}.
      */
     public Executor pool(String poolName, int threads, int bound, long maxDelayMs) {
-        return new SimulatedPool(scheduler, shard(poolName), threads, bound, maxDelayMs);
+        return new SimulatedPool(scheduler, shard(poolName).withSeveralThreads(), threads, bound, maxDelayMs);
     }
 
     /**
@@ -54,6 +55,16 @@ public final class SimulatedProcess {
 
     boolean hasCrashedDisk() {
         return disk != null && disk.isCrashed();
+    }
+
+    /** Lets the process's tasks call {@link SimulatedScheduler#await}, which makes each of them slower to run. */
+    public SimulatedProcess withBlockingTasks() {
+        mayBlock = true;
+        return this;
+    }
+
+    boolean mayBlock() {
+        return mayBlock;
     }
 
     /** Sets an action that runs once after a {@link SimulatedCrash} has killed the process. */

@@ -3,7 +3,9 @@ package io.tidemark.sim;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -58,6 +60,7 @@ public final class SimulatedScheduler {
     private final SeededRandomness randomness;
     private final List<SimulatedShard> runnable = new ArrayList<>();
     private final PriorityQueue<PendingTimer> timers = new PriorityQueue<>();
+    private final SimulatedShard timeouts = shard("timeouts");
     private @Nullable SimulatedShard running;
     private long timersSet;
     private long steps;
@@ -140,6 +143,24 @@ public final class SimulatedScheduler {
         long until = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         if (!run(condition, until, maxSteps))
             throw failed("Timed out after " + limitMs + " ms waiting until " + what, null);
+    }
+
+    /**
+     * Blocks the running task, and with it its shard, until a future is complete. Time passes meanwhile, and all other
+     * shards run. The task's process must be one {@link SimulatedProcess#withBlockingTasks}.
+     */
+    public void await(CompletableFuture<?> done) {
+        if (!done.isDone())
+            Objects.requireNonNull(running(), "only a task can block").block(done);
+    }
+
+    /** As {@link #await(CompletableFuture)}, for a limited time; returns whether the future is complete. */
+    public boolean await(CompletableFuture<?> done, long timeoutMs) {
+        CompletableFuture<Boolean> ended = done.thenApply(_ -> true);
+        Shard.Timer timer = timeouts.schedule(timeoutMs, () -> ended.complete(false));
+        await(ended);
+        timer.cancel();
+        return done.isDone();
     }
 
     private boolean run(BooleanSupplier condition, long untilNanos, long maxSteps) {

@@ -2,6 +2,7 @@ package io.tidemark.sim;
 
 import io.tidemark.common.port.Shard;
 import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,10 @@ public final class SimulatedShard implements Shard {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private State state = State.RUNNING;
     private long completedTasks;
+    /** The running task, if it may block. */
+    private @Nullable SuspendableTask current;
+    private boolean isBlocked;
+    private boolean hasSeveralThreads;
 
     /** The shard's index in the scheduler's list of runnable shards; -1 if it is not runnable. */
     int runnableIndex = -1;
@@ -40,7 +45,11 @@ public final class SimulatedShard implements Shard {
         if (state == State.DEAD)
             return;
         tasks.add(task);
-        if (state == State.RUNNING)
+        wake();
+    }
+
+    private void wake() {
+        if (state == State.RUNNING && !isBlocked && !tasks.isEmpty())
             scheduler.runnable(this);
     }
 
@@ -90,8 +99,30 @@ public final class SimulatedShard implements Shard {
         if (state != State.PAUSED)
             return;
         state = State.RUNNING;
-        if (!tasks.isEmpty())
-            scheduler.runnable(this);
+        wake();
+    }
+
+    /** Lets the other tasks run while one is blocked, as in a pool. */
+    SimulatedShard withSeveralThreads() {
+        hasSeveralThreads = true;
+        return this;
+    }
+
+    /** Blocks the running task until a future is complete, which it is not yet. */
+    void block(CompletableFuture<?> until) {
+        SuspendableTask waiting = current;
+        if (waiting == null)
+            throw new AssertionError("a task of " + name + " would block");
+        if (!hasSeveralThreads) {
+            isBlocked = true;
+            scheduler.notRunnable(this);
+        }
+        var _ = until.thenRun(() -> {
+            isBlocked = false;
+            tasks.addFirst(waiting);
+            wake();
+        });
+        waiting.suspend();
     }
 
     /** Drops all current and future tasks and timers. */
@@ -116,8 +147,8 @@ public final class SimulatedShard implements Shard {
         if (tasks.isEmpty())
             scheduler.notRunnable(this);
         try {
-            task.run();
-            completedTasks++;
+            if (runToEnd(task))
+                completedTasks++;
         } catch (SimulatedCrash crash) {
             process.crash();
         } catch (RuntimeException | Error e) {
@@ -126,6 +157,22 @@ public final class SimulatedShard implements Shard {
         }
         if (process.hasCrashedDisk())
             process.crash();
+    }
+
+    /** Returns false if the task has blocked. */
+    private boolean runToEnd(Runnable task) {
+        if (!process.mayBlock()) {
+            task.run();
+            return true;
+        }
+        SuspendableTask running = task instanceof SuspendableTask begun ? begun : new SuspendableTask(task);
+        current = running;
+        try {
+            running.run();
+        } finally {
+            current = null;
+        }
+        return !running.isSuspended();
     }
 
     @Override

@@ -6,9 +6,9 @@
  * the thread of the test. Guaranteed: the tasks of one shard run in the order of their submission; a timer never fires
  * early; timers of one shard that are due together fire in the order in which they were set. Not guaranteed: the order
  * between shards, and the duration of a pool's task; a process may pause ({@code pause}) or die ({@code kill},
- * {@link io.tidemark.sim.SimulatedCrash}) between two tasks or in the middle of a disk operation. Not simulated: time
- * that passes while a task runs, and two threads that access the same memory at once; a pool's task must not share
- * state with its shard.
+ * {@link io.tidemark.sim.SimulatedCrash}) between two tasks or in the middle of a disk operation. Time passes within a
+ * task only while it blocks in {@link io.tidemark.sim.SimulatedScheduler#await}. Not simulated: two threads that access
+ * the same memory at once; a pool's task must not share state with its shard.
  *
  * <p><b>Disk.</b> {@link io.tidemark.sim.SimulatedDisk} guarantees only the contract of
  * {@link io.tidemark.common.port.Disk}.

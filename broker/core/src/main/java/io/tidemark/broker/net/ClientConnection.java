@@ -88,7 +88,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         identity = new ClientIdentity(channel, context.listenerName());
         shard = new ConnectionShard(channel, host);
         memory = new ConnectionMemory(this, receiver, context);
-        drain = new SocketDrain(shard, memory::isWriter);
+        drain = new SocketDrain(channel, shard, memory::isWriter);
         unsent = new UnsentResponses(this, channel, context);
         mute = new ConnectionMute(shard, context.clock(), this::onUnmuted);
         timeouts = new ConnectionTimeouts(this, context, receiver, memory);
@@ -215,7 +215,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext unused) {
-        drain.install(channel);
+        drain.install();
     }
 
     @Override

@@ -2,11 +2,8 @@ package io.tidemark.broker.net;
 
 import io.netty.channel.Channel;
 import io.netty.channel.nio.AbstractNioChannel;
-import io.netty.channel.unix.Socket;
-import io.netty.channel.unix.UnixChannel;
-import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.affinity.ConnectionShard;
-import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SocketChannel;
@@ -22,26 +19,27 @@ import org.slf4j.LoggerFactory;
  * @param isStuck is asked on the calling thread
  * @param maxDrainMs how long the rest of an evicted connection may be read, if its client does not close it
  */
-public record ClientEviction(Predicate<EventLoopShard> isStuck, int maxDrainMs) {
+public record ClientEviction(Predicate<Shard> isStuck, int maxDrainMs) {
     private static final int MAX_DRAIN_MS = 30_000;
     private static final Logger LOG = LoggerFactory.getLogger(ClientEviction.class);
 
-    public ClientEviction(Predicate<EventLoopShard> isStuck) {
+    public ClientEviction(Predicate<Shard> isStuck) {
         this(isStuck, MAX_DRAIN_MS);
     }
 
-    void apply(Channel channel, ConnectionHosts hosts) {
+    /** @param isShard tells the shards from the hosts without partitions */
+    void apply(Channel channel, Predicate<Shard> isShard) {
         ClientConnection connection = channel.pipeline().get(ClientConnection.class);
         if (connection == null || connection.isEvicted())
             return;
-        EventLoopShard host = hosts.of(channel.eventLoop());
+        Shard host = connection.shard().host();
         if (isStuck.test(host)) {
             evict(connection, channel);
             return;
         }
         connection.shard().dispatch(() -> {
             // Some clients exit if they lose the connection over which they bootstrap.
-            if (hosts.isShard(host) || connection.hasPendingRequests())
+            if (isShard.test(host) || connection.hasPendingRequests())
                 evict(connection, channel);
         }, () -> {});
     }
@@ -57,9 +55,10 @@ public record ClientEviction(Predicate<EventLoopShard> isStuck, int maxDrainMs) 
 
     /** Sends the client the end of the stream. */
     private static void shutDownOutput(Channel channel) {
+        KernelSocket kernel = KernelSocket.of(channel);
         try {
-            if (channel instanceof UnixChannel unix && unix.fd() instanceof Socket socket)
-                socket.shutdown(/* read= */ false, /* write= */ true);
+            if (kernel != null)
+                kernel.sendEnd();
             else if (channel instanceof AbstractNioChannel nio
                     && nio.unsafe().ch() instanceof SocketChannel socket)
                 socket.shutdownOutput();

@@ -268,7 +268,7 @@ public final class ClientListener implements AutoCloseable {
     }
 
     void evict(ClientEviction eviction) {
-        connections.forEach(each -> eviction.apply(each, hosts));
+        connections.forEach(each -> eviction.apply(each, hosts::isShard));
     }
 
     /** Stops to accept connections, and releases the address; existing connections stay open. */

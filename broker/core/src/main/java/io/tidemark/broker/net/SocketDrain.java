@@ -7,11 +7,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.util.UncheckedBooleanSupplier;
 import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,50 +25,51 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
 final class SocketDrain extends ChannelOutboundHandlerAdapter {
 
-    private static final int TCP_ESTABLISHED = 1;
     private static final int READ_BYTES = 64 << 10;
     private static final int READS_PER_TURN = 16;
 
     /** Limits the system calls of {@link #checkPeer} on a busy connection. */
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    private final Channel channel;
     private final Shard shard;
     private final BooleanSupplier isWriter;
-    /** Null with other transports. */
-    private @Nullable EpollSocketChannel epollSocket;
+    /** Null with other transports than epoll. */
+    private final @Nullable KernelSocket socket;
     private volatile boolean hasPeerClosed;
     private long nextCheckNanos = Long.MIN_VALUE;
     /** Whether this class reads the socket instead of Netty. */
     private boolean isDraining;
     private boolean isReadScheduled;
 
-    SocketDrain(Shard shard, BooleanSupplier isWriter) {
+    SocketDrain(Channel channel, Shard shard, BooleanSupplier isWriter) {
+        this.channel = channel;
         this.shard = shard;
         this.isWriter = isWriter;
+        socket = KernelSocket.of(channel);
     }
 
     /** Must be called before the channel's first read, and after its allocator is set. */
-    void install(Channel channel) {
-        if (!(channel instanceof EpollSocketChannel socket))
+    void install() {
+        if (socket == null)
             return;
-        epollSocket = socket;
-        RecvByteBufAllocator buffers = socket.config().getRecvByteBufAllocator();
-        socket.config().setRecvByteBufAllocator(
-                () -> new PausingHandle(socket, (RecvByteBufAllocator.ExtendedHandle) buffers.newHandle()));
-        socket.pipeline().addFirst(this);
+        RecvByteBufAllocator buffers = channel.config().getRecvByteBufAllocator();
+        channel.config().setRecvByteBufAllocator(
+                () -> new PausingHandle((RecvByteBufAllocator.ExtendedHandle) buffers.newHandle()));
+        channel.pipeline().addFirst(this);
     }
 
     /** Asks the kernel whether a writer has disconnected. Reading shows that only after the last buffered request. */
     void checkPeer(long nowNanos) {
-        if (epollSocket == null || nowNanos < nextCheckNanos)
+        if (nowNanos < nextCheckNanos)
             return;
         nextCheckNanos = nowNanos + CHECK_INTERVAL_NANOS;
-        if (hasWriterClosed(epollSocket))
+        if (hasWriterClosed())
             hasPeerClosed = true;
     }
 
-    private boolean hasWriterClosed(EpollSocketChannel socket) {
-        return isWriter.getAsBoolean() && socket.isOpen() && socket.tcpInfo().state() != TCP_ESTABLISHED;
+    private boolean hasWriterClosed() {
+        return socket != null && isWriter.getAsBoolean() && channel.isOpen() && !socket.isEstablished();
     }
 
     /** Returns whether the client is known to have disconnected. The channel may still be open. Safe on any thread. */
@@ -80,31 +81,31 @@ final class SocketDrain extends ChannelOutboundHandlerAdapter {
     public void read(ChannelHandlerContext context) {
         if (!isDraining) {
             context.read();
-        } else if (!isReadScheduled && context.channel().config().isAutoRead()) {
+        } else if (!isReadScheduled && channel.config().isAutoRead()) {
             isReadScheduled = true;
-            shard.schedule(0, () -> readSome((EpollSocketChannel) context.channel()));
+            shard.schedule(0, this::readSome);
         }
     }
 
-    private void readSome(EpollSocketChannel socket) {
+    private void readSome() {
         isReadScheduled = false;
-        for (int i = 0; i < READS_PER_TURN && socket.isOpen() && socket.config().isAutoRead(); i++) {
-            ByteBuf bytes = socket.alloc().directBuffer(READ_BYTES);
-            int count = readInto(bytes.internalNioBuffer(0, READ_BYTES), socket);
+        for (int i = 0; i < READS_PER_TURN && channel.isOpen() && channel.config().isAutoRead(); i++) {
+            ByteBuf bytes = channel.alloc().directBuffer(READ_BYTES);
+            int count = readInto(bytes.internalNioBuffer(0, READ_BYTES));
             if (count > 0) {
-                socket.pipeline().fireChannelRead(bytes.writerIndex(count));
+                channel.pipeline().fireChannelRead(bytes.writerIndex(count));
             } else {
                 bytes.release();
-                socket.close();
+                channel.close();
             }
         }
-        if (socket.isOpen())
-            socket.pipeline().fireChannelReadComplete();
+        if (channel.isOpen())
+            channel.pipeline().fireChannelReadComplete();
     }
 
-    private static int readInto(ByteBuffer room, EpollSocketChannel socket) {
+    private int readInto(ByteBuffer room) {
         try {
-            return socket.fd().read(room, room.position(), room.limit());
+            return Objects.requireNonNull(socket).readInto(room);
         } catch (IOException reset) {
             return -1;
         }
@@ -114,22 +115,20 @@ final class SocketDrain extends ChannelOutboundHandlerAdapter {
             implements
                 RecvByteBufAllocator.ExtendedHandle {
 
-        private final EpollSocketChannel socket;
         private final RecvByteBufAllocator.ExtendedHandle buffers;
 
-        PausingHandle(EpollSocketChannel socket, RecvByteBufAllocator.ExtendedHandle buffers) {
+        PausingHandle(RecvByteBufAllocator.ExtendedHandle buffers) {
             super(buffers);
-            this.socket = socket;
             this.buffers = buffers;
         }
 
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
-            if (!socket.config().isAutoRead() && !isDraining && hasWriterClosed(socket)) {
+            if (!channel.config().isAutoRead() && !isDraining && hasWriterClosed()) {
                 isDraining = true;
                 hasPeerClosed = true;
                 // Cancels a read that the handler of TLS may have requested during the pause.
-                socket.config().setAutoRead(true).setAutoRead(false);
+                channel.config().setAutoRead(true).setAutoRead(false);
             }
             return isDraining ? Unpooled.EMPTY_BUFFER : super.allocate(allocator);
         }

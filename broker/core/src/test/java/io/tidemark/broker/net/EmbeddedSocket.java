@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -21,7 +22,7 @@ import java.util.Queue;
  * read. It takes every response at once. Owned by the connection's shard.
  */
 public final class EmbeddedSocket {
-    /** The client's side. Called on the connection's shard. */
+    /** The client's side. Called on the connection's shard, unless that is stuck and the client is evicted. */
     public interface RemoteEnd {
         /** The connection has taken bytes from the socket, so TCP would open its window. */
         void onRead(int bytes);
@@ -58,7 +59,7 @@ public final class EmbeddedSocket {
         }
     }
 
-    private final class ShardChannel extends EmbeddedChannel {
+    private final class ShardChannel extends EmbeddedChannel implements KernelSocket {
         ShardChannel() {
             super(/* register= */ false, /* hasDisconnect= */ false);
         }
@@ -85,16 +86,32 @@ public final class EmbeddedSocket {
             super.doClose();
             client.onClosed();
         }
+
+        @Override
+        public boolean isEstablished() {
+            return !hasClientClosed;
+        }
+
+        @Override
+        public int readInto(ByteBuffer room) {
+            return fill(Unpooled.wrappedBuffer(room).clear());
+        }
+
+        @Override
+        public void sendEnd() {
+            client.onClosed();
+        }
     }
 
     private final Shard shard;
     private final RemoteEnd client;
     private final EmbeddedChannel channel = new ShardChannel();
-    private final FrameBufferAllocator buffers;
     private final ClientConnection connection;
     private final Queue<ByteBuffer> unread = new ArrayDeque<>();
     private final ByteBuf written = Unpooled.buffer();
     private boolean isReadScheduled;
+    private boolean hasClientClosed;
+    private boolean isPolled = true;
 
     @SuppressWarnings("NullAway") // A connection moves only between event loops, so the affinity needs no host.
     EmbeddedSocket(Shard shard, ListenerContext context, RemoteEnd client) {
@@ -104,7 +121,7 @@ public final class EmbeddedSocket {
                 .setMessageSizeEstimator(ResponseSizeEstimator.INSTANCE);
         FrameReceiver receiver = new FrameReceiver(channel.alloc(),
                 WireLimits.REQUESTS.withMaxFrameBytes(context.limits().maxFrameBytes()));
-        buffers = new FrameBufferAllocator(receiver);
+        channel.config().setRecvByteBufAllocator(new FrameBufferAllocator(receiver));
         connection = new ClientConnection(channel, shard,
                 new ShardAffinity(null, new MovePolicy(_ -> 0), context.clock()), context, receiver);
         channel.pipeline().addLast(connection);
@@ -128,8 +145,43 @@ public final class EmbeddedSocket {
         channel.close();
     }
 
+    /** Adds the end of the stream behind the bytes that have arrived. */
+    public void receiveEnd() {
+        hasClientClosed = true;
+        shard.execute(this::readToEnd);
+    }
+
+    /** Returns how many bytes have arrived, and are still in the socket. */
+    public long unreadBytes() {
+        return unread.stream().mapToLong(ByteBuffer::remaining).sum();
+    }
+
+    Channel channel() {
+        return channel;
+    }
+
+    /** As Netty's epoll transport: reads until a read is empty, even if the connection is paused, and then never again. */
+    @SuppressWarnings({"deprecation", "FutureReturnValueIgnored"})
+    private void readToEnd() {
+        isPolled = false;
+        RecvByteBufAllocator.Handle handle = newHandle();
+        while (channel.isOpen()) {
+            ByteBuf room = handle.allocate(channel.alloc());
+            int bytes = fill(room);
+            handle.lastBytesRead(bytes > 0 ? bytes : -1);
+            if (handle.lastBytesRead() <= 0) {
+                room.release();
+                break;
+            }
+            connection.channelRead(channel.pipeline().firstContext(), room);
+        }
+        connection.channelReadComplete(channel.pipeline().firstContext());
+        if (handle.lastBytesRead() < 0)
+            channel.close();
+    }
+
     private boolean mayRead() {
-        return !unread.isEmpty() && channel.isOpen() && channel.config().isAutoRead();
+        return isPolled && !unread.isEmpty() && channel.isOpen() && channel.config().isAutoRead();
     }
 
     private void readSoon() {
@@ -140,12 +192,13 @@ public final class EmbeddedSocket {
     }
 
     /** Calls the connection directly: the pipeline would catch the errors that are to fail the simulation. */
+    @SuppressWarnings("deprecation")
     private void read() {
         isReadScheduled = false;
         ChannelHandlerContext context = channel.pipeline().firstContext();
         int bytes = 0;
         for (int i = 0; i < READS_PER_TURN && mayRead(); i++) {
-            ByteBuf room = nextBuffer();
+            ByteBuf room = newHandle().allocate(channel.alloc());
             bytes += fill(room);
             connection.channelRead(context, room);
         }
@@ -157,9 +210,8 @@ public final class EmbeddedSocket {
     }
 
     @SuppressWarnings("deprecation") // Netty offers no other type of handle.
-    private ByteBuf nextBuffer() {
-        RecvByteBufAllocator.Handle handle = buffers.newHandle();
-        return handle.allocate(channel.alloc());
+    private RecvByteBufAllocator.Handle newHandle() {
+        return channel.config().<RecvByteBufAllocator>getRecvByteBufAllocator().newHandle();
     }
 
     private int fill(ByteBuf room) {

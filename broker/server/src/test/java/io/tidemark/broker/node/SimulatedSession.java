@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.net.ClientEviction;
 import io.tidemark.broker.repair.DamagedReplicas;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.LogEndReporter;
@@ -7,7 +8,6 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
-import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.controller.client.BrokerDescription;
@@ -26,11 +26,12 @@ import org.apache.kafka.common.message.AlterPartitionResponseData;
 
 /**
  * A simulated broker's session with the controllers and its reports of stalls, connected as {@link BrokerNode} connects
- * them. No clients are evicted, since that needs real sockets.
+ * them.
  */
 public final class SimulatedSession {
-    /** The disk, the clock and the thread that the probes of the log directories use. */
-    public record ProbePorts(Disk disk, Clock clock, Executor thread) {}
+    /** What the reports of stalls act on: the disk and the thread of the probes, and the clients' connections. */
+    public record StallPorts(Disk disk, Executor probeThread, Consumer<Boolean> onAnyShardStuck,
+            Consumer<ClientEviction> evict) {}
 
     private final ClientEnvironment environment;
     private final MetadataCache images;
@@ -43,7 +44,7 @@ public final class SimulatedSession {
     /** Creates the session on the environment's shard, which applies the metadata. */
     public SimulatedSession(NodeConfig config, ClientEnvironment environment, ControllerContact contact,
             MetadataCache images, ReplicaHost replicas, LogStore store, List<SimulatedShard> shards,
-            ProbePorts probes) {
+            StallPorts ports) {
         this.environment = environment;
         this.images = images;
         this.replicas = replicas;
@@ -53,9 +54,9 @@ public final class SimulatedSession {
                 new StuckShardDetector(shards, SimulatedShard::completedTasks, environment.clock(), _ -> 0),
                 store,
                 replicas.pendingOpenings(), images,
-                onDelay -> new DiskProbe(probes.disk, store.directories(), probes.clock, probes.thread,
+                onDelay -> new DiskProbe(ports.disk, store.directories(), environment.clock(), ports.probeThread,
                         onDelay),
-                _ -> {}, _ -> {});
+                ports.onAnyShardStuck, ports.evict);
         client = new ControllerClient(environment, describe(config, store),
                 store.directories().getFirst().metaProperties().clusterId(),
                 new VoterAddresses(config.voters(), List.of(), config.listeners().controllerNames()),

@@ -10,6 +10,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -23,18 +24,23 @@ public final class ProduceFrames {
 
     /** Returns a frame with its length. */
     public static ByteBuffer request(TopicIdPartition partition, ByteBuffer batch, int acks, int timeoutMs) {
-        RequestHeaderData header = new RequestHeaderData().setRequestApiKey(ApiKeys.PRODUCE.id)
-                .setRequestApiVersion(VERSION).setClientId("simulated");
         ProduceRequestData body = new ProduceRequestData().setAcks((short) acks).setTimeoutMs(timeoutMs);
         body.topicData().add(new TopicProduceData().setName(partition.topic())
                 .setPartitionData(List.of(new PartitionProduceData().setIndex(partition.partition())
                         .setRecords(MemoryRecords.readableRecords(batch.duplicate())))));
-        short headerVersion = ApiKeys.PRODUCE.requestHeaderVersion(VERSION);
+        return frame(ApiKeys.PRODUCE, VERSION, body);
+    }
+
+    /** Returns the frame of any request, with its length. */
+    public static ByteBuffer frame(ApiKeys key, short version, ApiMessage body) {
+        RequestHeaderData header = new RequestHeaderData().setRequestApiKey(key.id)
+                .setRequestApiVersion(version).setClientId("simulated");
+        short headerVersion = key.requestHeaderVersion(version);
         ObjectSerializationCache cache = new ObjectSerializationCache();
-        int length = header.size(cache, headerVersion) + body.size(cache, VERSION);
+        int length = header.size(cache, headerVersion) + body.size(cache, version);
         ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + length).putInt(length);
         header.write(new ByteBufferAccessor(frame), cache, headerVersion);
-        body.write(new ByteBufferAccessor(frame), cache, VERSION);
+        body.write(new ByteBufferAccessor(frame), cache, version);
         return frame.flip();
     }
 

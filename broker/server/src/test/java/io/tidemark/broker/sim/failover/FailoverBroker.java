@@ -7,7 +7,6 @@ import io.tidemark.broker.follow.SimulatedFetchers;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.node.SimulatedSession;
-import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.peer.SimulatedPeers;
 import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.ControllerContact;
@@ -22,6 +21,8 @@ import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.port.write.PacedDisk;
+import io.tidemark.common.port.write.WriteLimits;
 import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.ForwardRequest;
@@ -64,15 +65,16 @@ final class FailoverBroker {
 
     /** One process of the broker. */
     final class BrokerProcess {
-        final SimulatedProcess process = world.scheduler.process(host + "." + ++lives);
+        final SimulatedProcess process = world.scheduler.process(host + "." + ++lives).withBlockingTasks();
         final SimulatedShard metadataShard = process.shard(process + " metadata");
         final List<SimulatedShard> shards = Stream.generate(() -> process.shard(process + " data"))
                 .limit(1 + random.nextInt(2)).toList();
-        final HangingDisk volumes = new HangingDisk(disk, directories, process, shards, clock,
-                hasQueuedWrites);
-        final LogStore store = openLogs(volumes);
+        final HangingDisk volumes = new HangingDisk(disk, directories, world.scheduler);
+        final LogStore store = openLogs(new PacedDisk(volumes, directories, shards, writeLimits, clock,
+                new ProcessDiskThreads(process, world.scheduler)));
         final MetadataCache images;
         final ReplicaHost replicas;
+        final ClientPort clients;
         private final SimulatedSession session;
         private int fetchSessions;
 
@@ -91,8 +93,13 @@ final class FailoverBroker {
                     new AdaptiveTimeouts(new ObservedCalls(metadataShard), clock, allowance::ms), clock,
                     random, io,
                     world.faults);
+            SimulatedShard first = shards.getFirst();
+            clients = new ClientPort(world, this, config, SimulatedPeers.of(first,
+                    peer -> images.isAlive(peer) ? address(peer) : Optional.empty(), connector(first)));
+            SimulatedSession.StallPorts stallPorts = new SimulatedSession.StallPorts(volumes,
+                    process.pool(process + " probes", 1, 1, 1), clients::setAnyShardStuck, clients::evict);
             session = metadataShard.call(() -> new SimulatedSession(config, environment, contact, images,
-                    replicas, store, shards, volumes.probePorts()));
+                    replicas, store, shards, stallPorts));
             replicas.begin();
             metadataShard.execute(() -> session.start(this::serve));
         }
@@ -123,10 +130,7 @@ final class FailoverBroker {
             SimulatedShard shard = shards.getFirst();
             host.listen(SimulatedLink.PORT, shard, connection -> new SimulatedFetchHandler(connection, shard,
                     sessions, ++fetchSessions, true, this::onFollowerRequest));
-            Peers peers = SimulatedPeers.of(shard,
-                    peer -> images.isAlive(peer) ? address(peer) : Optional.empty(),
-                    connector(shard));
-            host.listen(ProducePort.PORT, shard, new ProducePort(world, this, config, peers)::accept);
+            clients.listenOn(host);
         }
 
         private void onFollowerRequest(SimulatedLink.Request request, Runnable handle) {
@@ -175,7 +179,7 @@ final class FailoverBroker {
     private final SeededRandomness random;
     private final SimulatedDisk disk;
     private final List<Path> directories;
-    private final boolean hasQueuedWrites;
+    private final WriteLimits writeLimits;
     private final NodeConfig config;
     private BrokerProcess running;
     private int lives;
@@ -192,20 +196,21 @@ final class FailoverBroker {
         disk = new SimulatedDisk(random.nextLong()).withClock(clock);
         directories = IntStream.range(0, setup.directories()).mapToObj(each -> Path.of("/data-" + each))
                 .toList();
-        hasQueuedWrites = setup.hasQueuedWrites();
+        writeLimits = WriteLimits.of(WriteLimits.MIN_DIRTY_BYTES, directories.size(), 1, 1,
+                setup.hasQueuedWrites());
         config = NodeConfigs.of("node.id=" + id, "process.roles=broker", FailoverWorld.QUORUM_SETTINGS,
                 "listeners=PLAINTEXT://" + host + ":" + SimulatedLink.PORT, "min.insync.replicas=2",
                 setup.ofBrokers());
         running = new BrokerProcess();
     }
 
-    private LogStore openLogs(HangingDisk volumes) {
+    private LogStore openLogs(PacedDisk volumes) {
         LogEnvironment owner = new LogEnvironment(volumes, clock, random, world.faults, OPEN_SEGMENTS);
         try {
             LogStore store = LogStore
                     .open(new LogStore.Setup(volumes, clock, random, world.faults, _ -> owner,
                             _ -> LogConfig.DEFAULT, 1), directories, id, FailoverWorld.CLUSTER_ID);
-            store.directories().forEach(each -> each.paceBy(volumes.volumeOf(each.path())));
+            store.directories().forEach(each -> each.paceBy(volumes.writesTo(each.path())));
             return store;
         } catch (LogDirectoryRefusedException e) {
             throw new AssertionError(e);

@@ -31,6 +31,9 @@ public abstract class FailoverScenario implements LongConsumer {
     /** The most time for the messages and the commit of an election. */
     static final int ELECTION_MS = 25;
 
+    /** From the election until writers have left a cut leader. At first a silent follower counts as busy for 2.5 s. */
+    static final long SENT_AWAY_MS = 2_000;
+
     static final List<Kind> ALL_KINDS = List.of(Kind.ACKS_ZERO, Kind.ACKS_ONE, Kind.ACKS_ALL,
             Kind.IDEMPOTENT);
 
@@ -101,6 +104,13 @@ public abstract class FailoverScenario implements LongConsumer {
                 .isBetween(toleratedMs, toleratedMs + SUSPICION_MS + ELECTION_MS);
     }
 
+    static void requireWritersLeave(FailoverWorld world, TopicIdPartition partition, long withinMs) {
+        world.runForMs(withinMs);
+        assertThat(world.writers).as("writers at the replaced leader")
+                .noneMatch(each -> each.partition().equals(partition) && each.isWriting()
+                        && each.writesTo(FailoverWorld.FIRST_LEADER));
+    }
+
     static void requireNothingMoved(FailoverWorld world) {
         world.runForMs(2 * SESSION_MS);
         assertThat(world.leaders.moves()).as("changes of leaders").isZero();
@@ -130,9 +140,6 @@ public abstract class FailoverScenario implements LongConsumer {
 
     /** A leader that is cut off is replaced after the session and each topic's delay, and sends its writers away. */
     public static final class CutOff extends FailoverScenario {
-        /** From the election until the writers have left. At first a silent follower counts as busy for 2.5 s. */
-        private static final long SENT_AWAY_MS = 2_000;
-
         @Override
         void run(FailoverWorld world, FailoverBroker leader, long seed) {
             int delayMs = 3_000 + world.random.nextInt(4_000);
@@ -142,17 +149,10 @@ public abstract class FailoverScenario implements LongConsumer {
             warmUp(world, leader, HEARTBEAT_MS);
             world.cutOff(leader);
             requireReplacedAfterSilence(world, ORDERS, SESSION_MS);
-            requireWritersLeave(world, ORDERS);
+            requireWritersLeave(world, ORDERS, SENT_AWAY_MS);
             requireReplacedAfterSilence(world, CLICKS, SESSION_MS + delayMs);
-            requireWritersLeave(world, CLICKS);
+            requireWritersLeave(world, CLICKS, SENT_AWAY_MS);
             world.network.healAll();
-        }
-
-        private static void requireWritersLeave(FailoverWorld world, TopicIdPartition partition) {
-            world.runForMs(SENT_AWAY_MS);
-            assertThat(world.writers).as("writers at the replaced leader")
-                    .noneMatch(each -> each.partition().equals(partition) && each.isWriting()
-                            && each.writesTo(FailoverWorld.FIRST_LEADER));
         }
     }
 

@@ -56,6 +56,36 @@ class FailoverSimulationTest {
     }
 
     @Test
+    void hungDirectoryDoesNotStopTheOthers() {
+        Seeds.forEach("failover", 3, 100, new StallScenarios.HealthyDirectory()::accept);
+    }
+
+    @Test
+    void stuckBrokerSendsItsClientsToItsSuccessor() {
+        Seeds.forEach("failover", 4, 100, new ClientScenarios.StuckBroker()::accept);
+    }
+
+    @Test
+    void cutOffLeaderNamesItsSuccessor() {
+        Seeds.forEach("failover", 2, 100, new ClientScenarios.CutOffReferral()::accept);
+    }
+
+    @Test
+    void pausedLeaderDoesNotNameItself() {
+        Seeds.forEach("failover", 2, 100, new ClientScenarios.PausedReferral()::accept);
+    }
+
+    @Test
+    void requestsOfAWriterThatHasGivenUpAreDropped() {
+        Seeds.forEach("failover", 2, 100, new ClientScenarios.RepeatedWrites()::accept);
+    }
+
+    @Test
+    void requestsOfAWriterThatHasLeftStayInItsSocket() {
+        Seeds.forEach("failover", 2, 100, new ClientScenarios.UnreadWrites()::accept);
+    }
+
+    @Test
     void nothingMovesWhenAllDisksAreSlow() {
         Seeds.forEach("failover", 3, 100, new StallScenarios.AllDisksSlow()::accept);
     }

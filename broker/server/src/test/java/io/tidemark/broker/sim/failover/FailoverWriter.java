@@ -61,7 +61,7 @@ final class FailoverWriter {
 
         WriterLink(int brokerId) {
             this.brokerId = brokerId;
-            connection = world.clientHost.connect(shard, world.broker(brokerId).host, ProducePort.PORT, this);
+            connection = world.clientHost.connect(shard, world.broker(brokerId).host, ClientPort.PORT, this);
         }
 
         void send() {

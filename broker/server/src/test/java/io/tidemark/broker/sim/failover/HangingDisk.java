@@ -1,137 +1,78 @@
 package io.tidemark.broker.sim.failover;
 
-import io.tidemark.broker.node.SimulatedSession;
-import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.ForwardingDisk;
 import io.tidemark.common.port.ForwardingDiskFile;
-import io.tidemark.common.port.write.DirectoryWrites;
-import io.tidemark.sim.SimulatedProcess;
-import io.tidemark.sim.SimulatedShard;
+import io.tidemark.sim.SimulatedScheduler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletableFuture;
 
-/**
- * The disk of one process, whose log directories can hang. A simulated task cannot block, so a write takes effect, and its
- * shard is held up afterwards: with queued writes the directory is blocked for it, and otherwise the shard stops.
- */
+/** A disk whose log directories can hang as a frozen file system does: each change blocks its thread, and reads go on. */
 final class HangingDisk extends ForwardingDisk {
     /** One log directory. */
-    final class Volume implements DirectoryWrites {
-        /** The shards that have written since it hangs, each with the tasks that wait for it. */
-        private final Map<SimulatedShard, List<Runnable>> blocked = new LinkedHashMap<>();
-        private boolean hangs;
-        private long blockedSinceMs;
+    final class Volume {
+        private CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
 
         void hang() {
-            hangs = true;
+            if (resumed.isDone())
+                resumed = new CompletableFuture<>();
         }
 
         void resume() {
-            hangs = false;
-            blocked.forEach((shard, tasks) -> {
-                shard.resume();
-                tasks.forEach(shard::execute);
-            });
-            blocked.clear();
-            probes.runIfPossible();
+            resumed.complete(null);
         }
 
-        private void onWrite() {
-            SimulatedShard shard = runningShard();
-            if (!hangs || shard == null)
-                return;
-            if (blocked.isEmpty())
-                blockedSinceMs = clock.monotonicMs();
-            blocked.putIfAbsent(shard, new ArrayList<>());
-            if (!isQueued)
-                shard.pause();
-        }
-
-        @Override
-        public boolean isQueued() {
-            return isQueued && runningShard() != null;
-        }
-
-        @Override
-        public boolean isBlocked() {
-            return isQueued && blocked.containsKey(runningShard());
-        }
-
-        @Override
-        public void whenUnblocked(Runnable task) {
-            Objects.requireNonNull(blocked.get(runningShard())).add(task);
-        }
-
-        @Override
-        public long stalledMs() {
-            return isQueued && !blocked.isEmpty() ? clock.monotonicMs() - blockedSinceMs : 0;
+        private void beforeChange() {
+            scheduler.await(resumed);
         }
     }
 
-    /** Runs a probe once no directory hangs. Its clock shows the time of the submission until it has opened a file. */
-    private final class ProbeThread implements Executor, Clock {
-        private final SimulatedShard shard;
-        private @Nullable Runnable waiting;
-        private long submittedNanos;
-        private boolean isBeforeOpen;
+    private static final class HangingFile extends ForwardingDiskFile {
+        private final Volume volume;
 
-        ProbeThread(SimulatedShard shard) {
-            this.shard = shard;
+        HangingFile(DiskFile file, Volume volume) {
+            super(file);
+            this.volume = volume;
         }
 
         @Override
-        public void execute(Runnable probe) {
-            waiting = probe;
-            submittedNanos = clock.monotonicNanos();
-            runIfPossible();
-        }
-
-        void runIfPossible() {
-            Runnable probe = waiting;
-            if (probe == null || volumes.values().stream().anyMatch(each -> each.hangs))
-                return;
-            waiting = null;
-            shard.schedule(1, () -> {
-                isBeforeOpen = true;
-                probe.run();
-                isBeforeOpen = false;
-            });
+        public void append(ByteBuffer[] buffers, int from, int count) throws IOException {
+            volume.beforeChange();
+            super.append(buffers, from, count);
         }
 
         @Override
-        public long wallMs() {
-            return clock.wallMs();
+        public void append(ByteBuffer buffer) throws IOException {
+            volume.beforeChange();
+            super.append(buffer);
         }
 
         @Override
-        public long monotonicNanos() {
-            return isBeforeOpen ? submittedNanos : clock.monotonicNanos();
+        public void truncate(long size) throws IOException {
+            volume.beforeChange();
+            super.truncate(size);
+        }
+
+        @Override
+        public void force() throws IOException {
+            volume.beforeChange();
+            super.force();
         }
     }
 
     private final Map<Path, Volume> volumes = new LinkedHashMap<>();
-    private final List<SimulatedShard> shards;
-    private final Clock clock;
-    private final boolean isQueued;
-    private final ProbeThread probes;
+    private final SimulatedScheduler scheduler;
 
-    HangingDisk(Disk disk, List<Path> directories, SimulatedProcess process, List<SimulatedShard> shards,
-            Clock clock, boolean isQueued) {
+    HangingDisk(Disk disk, List<Path> directories, SimulatedScheduler scheduler) {
         super(disk);
-        this.shards = shards;
-        this.clock = clock;
-        this.isQueued = isQueued;
-        probes = new ProbeThread(process.shard(process + " probes"));
+        this.scheduler = scheduler;
         directories.forEach(each -> volumes.put(each, new Volume()));
     }
 
@@ -144,30 +85,22 @@ final class HangingDisk extends ForwardingDisk {
         return Objects.requireNonNull(volumes.get(path.getRoot().resolve(path.getName(0))));
     }
 
-    SimulatedSession.ProbePorts probePorts() {
-        return new SimulatedSession.ProbePorts(this, probes, probes);
-    }
-
-    private @Nullable SimulatedShard runningShard() {
-        return shards.stream().filter(SimulatedShard::inShard).findAny().orElse(null);
+    @Override
+    public DiskFile open(Path path, Mode mode) throws IOException {
+        if (mode != Mode.READ)
+            volumeOf(path).beforeChange();
+        return new HangingFile(disk.open(path, mode), volumeOf(path));
     }
 
     @Override
-    public DiskFile open(Path path, Mode mode) throws IOException {
-        probes.isBeforeOpen = false;
-        Volume volume = volumeOf(path);
-        return new ForwardingDiskFile(disk.open(path, mode)) {
-            @Override
-            public void append(ByteBuffer[] buffers, int from, int count) throws IOException {
-                super.append(buffers, from, count);
-                volume.onWrite();
-            }
+    public void rename(Path from, Path to) throws IOException {
+        volumeOf(to).beforeChange();
+        super.rename(from, to);
+    }
 
-            @Override
-            public void append(ByteBuffer buffer) throws IOException {
-                super.append(buffer);
-                volume.onWrite();
-            }
-        };
+    @Override
+    public void delete(Path path) throws IOException {
+        volumeOf(path).beforeChange();
+        super.delete(path);
     }
 }

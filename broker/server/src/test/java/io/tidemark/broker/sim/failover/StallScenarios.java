@@ -68,6 +68,33 @@ public final class StallScenarios {
         }
     }
 
+    /** With queued writes, a directory that hangs holds up the partitions of another one only once, and briefly. */
+    public static final class HealthyDirectory extends FailoverScenario {
+        @Override
+        FailoverSetup setup(long seed) {
+            return new FailoverSetup(2, true, "", "");
+        }
+
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            world.addWriters(ORDERS, List.of(FailoverWriter.Kind.ACKS_ALL));
+            world.addWriters(CLICKS, mixOf(seed));
+            FailoverWriter healthy = world.writers.getFirst();
+            warmUp(world, leader, HEARTBEAT_MS);
+            world.leaders.expectStall(leader.id, Integer.MAX_VALUE);
+            leader.volumeOf(CLICKS).hang();
+            for (long endMs = world.nowMs() + 5_000; world.nowMs() < endMs;) {
+                int before = healthy.acknowledged();
+                assertThat(world.msUntil("the writer continues", () -> healthy.acknowledged() > before))
+                        .as("ms between two records in the healthy directory").isLessThan(600);
+            }
+            assertThat(healthy.failures()).isEmpty();
+            assertThat(world.leaders.of(ORDERS).leader()).isEqualTo(leader.id);
+            requireWritersLeave(world, CLICKS, 0);
+            leader.volumeOf(CLICKS).resume();
+        }
+    }
+
     /** When all disks hang, nothing moves: neither to followers that look well for being idle, nor to the first that recover. */
     public static final class AllDisksSlow extends FailoverScenario {
         @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim.mutation;
 
+import io.tidemark.broker.sim.failover.ClientScenarios;
 import io.tidemark.broker.sim.failover.FailoverScenario;
 import io.tidemark.broker.sim.failover.StallScenarios;
 import io.tidemark.sim.mutation.Mutation;
@@ -12,6 +13,8 @@ final class FailoverMutations {
     private static final String ISR = "io.tidemark.replication.isr.";
     private static final String LIFECYCLE = "io.tidemark.controller.lifecycle.";
     private static final String REPLICA = "io.tidemark.broker.replica.";
+    private static final String NET = "io.tidemark.broker.net.";
+    private static final String API = "io.tidemark.broker.api.";
     private static final String NODE = "io.tidemark.broker.node.";
 
     static final List<Mutation> ALL = List.of(
@@ -82,7 +85,37 @@ final class FailoverMutations {
                     Map.of("report.hasProbeAgeMs()", "true", "atMs - report.getProbeAgeMs()", "atMs")),
             new Mutation("a broker that has just been as slow is a successor",
                     StallScenarios.AllDisksSlow.class, 0, LIFECYCLE + "ReportedCondition",
-                    "report.getRecentDelayMs() < stalledMs / BETTER_FACTOR", "true"));
+                    "report.getRecentDelayMs() < stalledMs / BETTER_FACTOR", "true"),
+            new Mutation("a shard waits for a queued write without a limit",
+                    StallScenarios.HealthyDirectory.class, 0, "io.tidemark.common.port.write.WriteQueue",
+                    "limits.maxWaitMs()", "Integer.MAX_VALUE"),
+            new Mutation("new connections go to a stuck shard",
+                    ClientScenarios.StuckBroker.class, 0, NODE + "StallMonitor",
+                    "onAnyShardStuck.accept(shards.check() > 0);", ""),
+            new Mutation("a stuck broker keeps its clients",
+                    ClientScenarios.StuckBroker.class, 0, NET + "ClientEviction", "if (isStuck.test(host))",
+                    "if (false)"),
+            new Mutation("the standby passes writes for another leader to a stuck shard",
+                    ClientScenarios.StuckBroker.class, 0, REPLICA + "MetadataCache",
+                    "if (!isReplacedWhileStuck)", "if (true)"),
+            new Mutation("a stale leader names itself",
+                    ClientScenarios.CutOffReferral.class, 0, API + "cluster.MetadataApi",
+                    "images.isProbablyReplaced(topic, index)", "false"),
+            new Mutation("a stale leader lists itself among the brokers",
+                    ClientScenarios.CutOffReferral.class, 0, API + "cluster.MetadataApi",
+                    "others.isEmpty() ? reachable : others", "reachable"),
+            new Mutation("librdkafka loses the broker of its coordinator",
+                    ClientScenarios.CutOffReferral.class, 0, API + "cluster.MetadataApi",
+                    "BrokerRetention.isNeededBy(request)", "false"),
+            new Mutation("a leader names itself right after a pause",
+                    ClientScenarios.PausedReferral.class, 7, API + "cluster.MetadataApi",
+                    "images.isFindingOut()", "false"),
+            new Mutation("the end of a connection is noticed only behind its requests",
+                    ClientScenarios.RepeatedWrites.class, 0, NET + "ClientConnection",
+                    "drain.checkPeer(nowNanos);", ";"),
+            new Mutation("the socket of a writer that has left is read at once",
+                    ClientScenarios.UnreadWrites.class, 0, NET + "SocketDrain",
+                    "!isDraining && hasWriterClosed()", "false"));
 
     private FailoverMutations() {}
 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,7 @@ final class PacedDirectory implements DirectoryWrites {
     private final WriteBack writeBack;
     private final List<WriteQueue> queues;
     @SuppressWarnings("ThreadLocalUsage") // A directory lasts as long as its process.
-    private final ThreadLocal<Optional<WriteQueue>> ownQueue = ThreadLocal.withInitial(this::findOwnQueue);
+    private final ThreadLocal<@Nullable WriteQueue> lastQueue = new ThreadLocal<>();
     private final @Nullable Executor ownFlushThreads;
     private final PendingWork awaitedFlushes;
     private volatile Consumer<IOException> failureListener = _ -> {};
@@ -40,8 +39,7 @@ final class PacedDirectory implements DirectoryWrites {
                 threads.pool(name + "-write-back", WriteBack.THREADS, WriteBack.THREADS),
                 dirtyBytes, this::failed);
         queues = shards.stream().filter(_ -> limits.isQueued())
-                .map(shard -> new WriteQueue(shard, clock,
-                        threads.pool(name + "-write-" + shard, 1, WriteQueue.MAX_WRITES), limits,
+                .map(shard -> new WriteQueue(shard, clock, threads, name + "-write-" + shard, limits,
                         this::failed))
                 .toList();
         ownFlushThreads = hasSiblings
@@ -49,13 +47,16 @@ final class PacedDirectory implements DirectoryWrites {
         awaitedFlushes = new PendingWork(clock);
     }
 
-    private Optional<WriteQueue> findOwnQueue() {
-        return queues.stream().filter(WriteQueue::isOnShard).findAny();
-    }
-
-    /** Returns the queue of the calling thread, if it has one. */
+    /** Returns the queue of the calling shard, if it has one. Simulated shards share a thread. */
     private @Nullable WriteQueue queue() {
-        return queues.isEmpty() ? null : ownQueue.get().orElse(null);
+        if (queues.isEmpty())
+            return null;
+        WriteQueue own = lastQueue.get();
+        if (own == null || !own.isOnShard()) {
+            own = queues.stream().filter(WriteQueue::isOnShard).findAny().orElse(null);
+            lastQueue.set(own);
+        }
+        return own;
     }
 
     DiskFile openForAppend(Path file) throws IOException {

@@ -9,11 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +32,7 @@ final class WriteQueue {
     }
 
     private final Shard shard;
+    private final DiskThreads threads;
     private final Executor thread;
     private final WriteLimits limits;
     private final Consumer<IOException> onFailure;
@@ -49,15 +47,12 @@ final class WriteQueue {
     private long bytes;
     private boolean isSubmitting;
 
-    /**
-     * Creates an empty queue.
-     *
-     * @param thread a single one, which accepts {@link #MAX_WRITES} tasks
-     */
-    WriteQueue(Shard shard, Clock clock, Executor thread, WriteLimits limits,
+    /** @param threadName of the thread that it creates */
+    WriteQueue(Shard shard, Clock clock, DiskThreads threads, String threadName, WriteLimits limits,
             Consumer<IOException> onFailure) {
         this.shard = shard;
-        this.thread = thread;
+        this.threads = threads;
+        thread = threads.pool(threadName, 1, MAX_WRITES);
         this.limits = limits;
         this.onFailure = onFailure;
         work = new PendingWork(clock);
@@ -136,7 +131,7 @@ final class WriteQueue {
         if (bytes >= MAX_SUBMITTED_BYTES || writes >= MAX_WRITES / 2)
             await();
         if (bytes >= limits.maxDeferredBytes() || writes >= MAX_WRITES) {
-            last.join();
+            threads.await(last);
             clear();
         }
         requireIntact();
@@ -160,7 +155,7 @@ final class WriteQueue {
 
     /** Waits for all writes so far, however long it takes. Safe on any thread. */
     void join() throws IOException {
-        last.join();
+        threads.await(last);
         requireIntact();
     }
 
@@ -179,21 +174,13 @@ final class WriteQueue {
 
     /** Returns whether all writes have ended in time. Otherwise the queue is blocked. */
     private boolean tryDrain() {
-        try {
-            last.get(limits.maxWaitMs(), TimeUnit.MILLISECONDS);
+        if (threads.await(last, limits.maxWaitMs())) {
             clear();
             return true;
-        } catch (TimeoutException e) {
-            isBlocked = true;
-            unblockAfterLast();
-            return false;
-        } catch (InterruptedException | ExecutionException e) {
-            throw new IllegalStateException("shards are not interrupted, and writes do not throw", e);
         }
-    }
-
-    private void unblockAfterLast() {
+        isBlocked = true;
         Future<?> _ = last.thenRun(() -> shard.execute(this::unblock));
+        return false;
     }
 
     private void unblock() {

@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A disk whose {@link DiskFile#writeBack} has a rate. A simulated task cannot block, so each call returns at once, and the
+ * A disk whose {@link DiskFile#writeBack} has a rate. Each call returns at once, and the
  * next task of the {@link #threads} waits for the time that it would have taken. Owned by the scheduler's thread.
  */
 public final class RatedDisk extends ForwardingDisk {

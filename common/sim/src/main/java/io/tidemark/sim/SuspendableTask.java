@@ -25,7 +25,8 @@ final class SuspendableTask implements Runnable {
             RUN = lookup.findVirtual(type, "run", MethodType.methodType(void.class));
             YIELD = lookup.findStatic(type, "yield", MethodType.methodType(boolean.class, scope));
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("Blocking tasks need --add-opens java.base/jdk.internal.vm=ALL-UNNAMED", e);
+            throw new LinkageError("Blocking tasks need --add-opens java.base/jdk.internal.vm=ALL-UNNAMED",
+                    e);
         }
     }
 

@@ -13,7 +13,6 @@ import io.tidemark.broker.net.affinity.ShardAffinity;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.broker.net.security.TlsFailure;
-import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginOrigin;
@@ -23,7 +22,6 @@ import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,7 +56,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private final Channel channel;
     private final ConnectionShard shard;
-    private final ShardAffinity affinity;
+    private final ConnectionMoves moves;
     private final ListenerContext context;
     private final FrameReceiver receiver;
     private final ConnectionMemory memory;
@@ -77,16 +75,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** The number of {@link #hold holds} that have not ended. */
     private int holds;
 
-    private Runnable onFirstAuthentication = () -> {};
-
     ClientConnection(Channel channel, Shard host, ShardAffinity affinity, ListenerContext context,
             FrameReceiver receiver) {
         this.channel = channel;
-        this.affinity = affinity;
         this.context = context;
         this.receiver = receiver;
         identity = new ClientIdentity(channel, context.listenerName());
         shard = new ConnectionShard(channel, host);
+        moves = new ConnectionMoves(this, affinity, context.counters());
         memory = new ConnectionMemory(this, receiver, context);
         drain = new SocketDrain(channel, shard, memory::isWriter);
         unsent = new UnsentResponses(this, channel, context);
@@ -109,14 +105,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Notes that a shard has a part in the current request; the connection moves to the one that has most. On the shard. */
     public void uses(Shard ofPartitions) {
-        EventLoopShard target = affinity.vote(ofPartitions, isBroker());
-        if (target != null)
-            tryMoveTo(target);
+        moves.uses(ofPartitions);
     }
 
-    void tryMoveTo(EventLoopShard target) {
-        if (!isDisconnected())
-            shard.tryMoveTo(target, new HostChange());
+    ConnectionMoves moves() {
+        return moves;
     }
 
     /** Whether a request waits for its response, or for the memory to be read. */
@@ -156,32 +149,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     void onEncrypted() {
         requests.identify();
         if (context.security().logins() == null)
-            onAuthenticated();
-    }
-
-    /** Called when the handshake and the login that the listener requires have succeeded, and after each repeated login. */
-    void onAuthenticated() {
-        onFirstAuthentication.run();
-        onFirstAuthentication = () -> {};
-    }
-
-    /**
-     * Tries to move once the client is authenticated, before its next request.
-     *
-     * @param afterwards runs on the new host, or on the old one if the connection could not move
-     */
-    void moveWhenAuthenticated(Supplier<EventLoopShard> target, Runnable afterwards) {
-        onFirstAuthentication = () -> {
-            holds++;
-            tryMoveTo(target.get());
-            shard.execute(() -> {
-                afterwards.run();
-                if (!channel.isActive()) // during the hold, so that the requests that have arrived are handled
-                    onDisconnected();
-                holds--;
-                regulate();
-            });
-        };
+            moves.onAuthenticated();
     }
 
     /** Whether another broker has opened the connection, as far as its requests have shown. On the shard. */
@@ -421,24 +389,24 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         regulate();
     }
 
-    private final class HostChange implements ConnectionShard.MoveListener {
+    /** Handles no request until the returned task runs, on the next host. */
+    Runnable holdForMove() {
+        holds++;
+        return () -> {
+            if (!channel.isActive()) // during the hold, so that the requests that have arrived are handled
+                onDisconnected();
+            holds--;
+            regulate();
+        };
+    }
 
-        @Override
-        public void onLeaving() {
-            activity.onLeaving();
-            if (flow == Flow.READING)
-                flow = Flow.PAUSED;
-        }
+    void pauseForMove() {
+        if (flow == Flow.READING)
+            flow = Flow.PAUSED;
+    }
 
-        @Override
-        public void onArrived() {
-            if (isClosed())
-                return;
-            affinity.onMoved((EventLoopShard) shard.host());
-            activity.onOpened(context.counters().clientsOf(shard.host()));
-            shard.execute(channel.isActive() ? ClientConnection.this::regulate
-                    : ClientConnection.this::onDisconnected);
-        }
+    void resumeAfterMove() {
+        shard.execute(channel.isActive() ? this::regulate : this::onDisconnected);
     }
 
     // ---- closing

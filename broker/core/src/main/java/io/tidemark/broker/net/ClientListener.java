@@ -209,7 +209,7 @@ public final class ClientListener implements AutoCloseable {
             channel.config().setRecvByteBufAllocator(new FrameBufferAllocator(receiver));
         channel.pipeline().addLast(connection);
         if (hosts.hasLoginLoops(listener.name()))
-            connection.moveWhenAuthenticated(() -> hosts.standbyIfStuck().orElse(home),
+            connection.moves().moveWhenAuthenticated(() -> hosts.standbyIfStuck().orElse(home),
                     () -> moveToShardLater(connection, affinity, home));
         else
             moveToShardLater(connection, affinity, home);
@@ -222,7 +222,7 @@ public final class ClientListener implements AutoCloseable {
         affinity.stayUntilMoved();
         connection.shard().schedule(STANDBY_CHECK_MS, () -> {
             if (!hosts.isAnyShardStuck())
-                connection.tryMoveTo(home);
+                connection.moves().tryMoveTo(home);
             connection.shard().execute(() -> moveToShardLater(connection, affinity, home));
         });
     }

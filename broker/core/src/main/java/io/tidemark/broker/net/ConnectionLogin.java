@@ -153,7 +153,7 @@ final class ConnectionLogin {
                 isBusy = false;
                 responder.respond(response);
                 if (authentication.isAuthenticated())
-                    connection.onAuthenticated();
+                    connection.moves().onAuthenticated();
             }
             case AuthenticationStep.Refuse(Optional<ApiMessage> response, Objection objection) ->
                 refuseLater(response, objection, responder);

@@ -34,7 +34,8 @@ public final class EmbeddedListener {
         this.shards = shards;
         NetLimits limits = NetLimits.of(config);
         context = new ListenerContext("PLAINTEXT", clock, limits,
-                new RequestMemory(new FrameMemory(limits.requestMemoryBytes(), shards, otherHosts), HEAP_BYTES),
+                new RequestMemory(new FrameMemory(limits.requestMemoryBytes(), shards, otherHosts),
+                        HEAP_BYTES),
                 new ClientMemoryLimit(NetLimits.MIN_UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
                 ClientNetwork.decoder(limits, served), new ResponseEncoder(Unpooled::buffer), requests,
                 new NetCounters(), ApiVersionsResponseData::new, PLAINTEXT);

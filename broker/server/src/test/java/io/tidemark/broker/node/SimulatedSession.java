@@ -54,7 +54,8 @@ public final class SimulatedSession {
                 new StuckShardDetector(shards, SimulatedShard::completedTasks, environment.clock(), _ -> 0),
                 store,
                 replicas.pendingOpenings(), images,
-                onDelay -> new DiskProbe(ports.disk, store.directories(), environment.clock(), ports.probeThread,
+                onDelay -> new DiskProbe(ports.disk, store.directories(), environment.clock(),
+                        ports.probeThread,
                         onDelay),
                 ports.onAnyShardStuck, ports.evict);
         client = new ControllerClient(environment, describe(config, store),

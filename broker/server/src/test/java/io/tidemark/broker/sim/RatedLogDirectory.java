@@ -30,7 +30,6 @@ public final class RatedLogDirectory {
         this.path = path;
         this.clock = clock;
         device = new RatedDisk(disk, bytesPerSecond, process, clock);
-        // Queued writes would block a shard, which a simulation cannot do.
         WriteLimits limits = new WriteLimits(WriteLimits.MIN_DIRTY_BYTES, false, MAX_WAIT_MS, 0, 1, false);
         paced = new PacedDisk(device, List.of(path), shards, limits, clock,
                 (name, threads, maxWaiting) -> name.endsWith("write-back") ? device.threads()

@@ -46,7 +46,8 @@ import org.apache.kafka.common.protocol.Errors;
 final class ClientPort implements RequestListener {
     static final int PORT = 9094;
 
-    private static final Set<ApiKeys> SERVED = EnumSet.of(ApiKeys.PRODUCE, ApiKeys.METADATA, ApiKeys.API_VERSIONS);
+    private static final Set<ApiKeys> SERVED = EnumSet.of(ApiKeys.PRODUCE, ApiKeys.METADATA,
+            ApiKeys.API_VERSIONS);
 
     /** Runs in the kernel, so that bytes and the end of the stream arrive while the connection's host is stuck. */
     private final class AcceptedSocket implements ConnectionEvents, EmbeddedSocket.RemoteEnd {
@@ -180,13 +181,16 @@ final class ClientPort implements RequestListener {
     public void onRequest(ClientConnection connection, DecodedRequest.Request request,
             Responder<ApiMessage> responder) {
         switch (request.body()) {
-            case ProduceRequestData body -> produce.handle(new ApiRequest<>(connection, request.header(), body),
-                    new CheckedResponder<>(responder, body.acks()));
-            case MetadataRequestData body -> metadata.handle(new ApiRequest<>(connection, request.header(), body),
-                    new CheckedResponder<>(responder, 0));
+            case ProduceRequestData body ->
+                produce.handle(new ApiRequest<>(connection, request.header(), body),
+                        new CheckedResponder<>(responder, body.acks()));
+            case MetadataRequestData body ->
+                metadata.handle(new ApiRequest<>(connection, request.header(), body),
+                        new CheckedResponder<>(responder, 0));
             case ApiVersionsRequestData body -> {
                 connection.identity()
-                        .announced(new ClientSoftware(body.clientSoftwareName(), body.clientSoftwareVersion()));
+                        .announced(
+                                new ClientSoftware(body.clientSoftwareName(), body.clientSoftwareVersion()));
                 responder.respond(new ApiVersionsResponseData());
             }
             default -> throw new AssertionError(request.body());

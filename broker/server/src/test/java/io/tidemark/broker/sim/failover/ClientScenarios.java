@@ -96,8 +96,9 @@ public final class ClientScenarios {
 
         private static ScriptedClient transactionalLibrdkafka(FailoverWorld world, FailoverBroker broker) {
             ScriptedClient client = new ScriptedClient(world, broker.id);
-            var _ = client.call(ProduceFrames.frame(ApiKeys.API_VERSIONS, (short) 3, new ApiVersionsRequestData()
-                    .setClientSoftwareName("librdkafka").setClientSoftwareVersion("2.10.0")));
+            var _ = client
+                    .call(ProduceFrames.frame(ApiKeys.API_VERSIONS, (short) 3, new ApiVersionsRequestData()
+                            .setClientSoftwareName("librdkafka").setClientSoftwareVersion("2.10.0")));
             var _ = client.call(ProduceFrames.frame(ApiKeys.PRODUCE, (short) 12,
                     new ProduceRequestData().setAcks((short) -1).setTransactionalId("billing")));
             return client;
@@ -122,7 +123,7 @@ public final class ClientScenarios {
     }
 
     /** The scenarios in which a writer disconnects while its leader waits for the disk, and keeps its partitions. */
-    private abstract static class WriterLeaves extends FailoverScenario {
+    abstract static class WriterLeaves extends FailoverScenario {
         @Override
         FailoverSetup setup(long seed) {
             return new FailoverSetup(1, hasQueuedWrites(), "leader.failover.delay.ms=60000", "");
@@ -194,7 +195,8 @@ public final class ClientScenarios {
             assertThat(unreadBytes).isGreaterThan(RECORD_BYTES);
             writer.close();
             world.runForMs(world.random.nextInt(4_000) + 100);
-            assertThat(leader.running().clients.unreadBytes()).as("bytes in the socket").isEqualTo(unreadBytes);
+            assertThat(leader.running().clients.unreadBytes()).as("bytes in the socket")
+                    .isEqualTo(unreadBytes);
             end.run();
 
             assertThat(storedNumbers(world, leader)).isEqualTo(IntStream.range(0, count).boxed().toList());

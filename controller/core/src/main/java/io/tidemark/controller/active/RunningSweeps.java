@@ -3,10 +3,12 @@ package io.tidemark.controller.active;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.controller.decision.Sweep;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -16,7 +18,9 @@ final class RunningSweeps {
     record Running(Sweep sweep, Set<Integer> leaving, Consumer<Outcome<ClusterImage>> callback) {}
 
     private final int bound;
-    private final ArrayDeque<Running> ring = new ArrayDeque<>();
+    private final SequencedMap<Sweep, Running> ring = new LinkedHashMap<>();
+    /** For each leaving broker, the number of its sweeps. */
+    private final Map<Integer, Integer> sweepsByBroker = new HashMap<>();
     private Set<Integer> leaving = Set.of();
 
     RunningSweeps(int bound) {
@@ -36,36 +40,38 @@ final class RunningSweeps {
     boolean offer(Running running) {
         if (ring.size() >= bound)
             return false;
-        ring.add(running);
-        recount();
+        ring.put(running.sweep, running);
+        count(running, 1);
         return true;
     }
 
     /** Returns the sweep whose step is next, and moves it to the end. */
     Running next() {
-        Running next = ring.remove();
-        ring.add(next);
+        Running next = ring.firstEntry().getValue();
+        ring.putLast(next.sweep, next);
         return next;
     }
 
     /** Removes a sweep; returns false if it is not running. */
-    @SuppressWarnings("ReferenceEquality")
     boolean remove(Sweep sweep) {
-        boolean removed = ring.removeIf(each -> each.sweep == sweep);
-        recount();
-        return removed;
+        Running removed = ring.remove(sweep);
+        if (removed != null)
+            count(removed, -1);
+        return removed != null;
     }
 
     List<Running> removeAll() {
-        List<Running> all = new ArrayList<>(ring);
+        List<Running> all = new ArrayList<>(ring.values());
         ring.clear();
-        recount();
+        sweepsByBroker.clear();
+        leaving = Set.of();
         return all;
     }
 
-    private void recount() {
-        Set<Integer> all = new HashSet<>();
-        ring.forEach(each -> all.addAll(each.leaving()));
-        leaving = Set.copyOf(all);
+    private void count(Running running, int change) {
+        for (int broker : running.leaving)
+            sweepsByBroker.merge(broker, change, (was, more) -> was + more == 0 ? null : was + more);
+        if (sweepsByBroker.size() != leaving.size())
+            leaving = Set.copyOf(sweepsByBroker.keySet());
     }
 }

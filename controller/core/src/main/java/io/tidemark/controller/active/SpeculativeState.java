@@ -9,7 +9,9 @@ import io.tidemark.common.metadata.record.RequestReceipt;
 import io.tidemark.controller.decision.Refusal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,8 @@ final class SpeculativeState {
     private final ControllerLimits controllerLimits;
     private final MetadataQuorum quorum;
     private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>();
+    /** The receipts of the batches in flight, by request id. */
+    private final Map<Long, RequestReceipt> receipts = new HashMap<>();
     private ClusterImage image;
     private long nextSequence;
     private int bytes;
@@ -107,6 +111,8 @@ final class SpeculativeState {
                     + " does not follow the image at " + image);
         image = replayed.after();
         inFlight.add(new InFlight(nextSequence, size, ofSweep, receipt));
+        if (receipt != null)
+            receipts.putIfAbsent(receipt.getRequestId(), receipt);
         nextSequence++;
         batchesSinceRebased++;
         bytes += size;
@@ -129,11 +135,7 @@ final class SpeculativeState {
 
     /** Returns the receipt of a request whose batch is in flight. */
     Optional<RequestReceipt> receipt(long requestId) {
-        for (InFlight each : inFlight) {
-            if (each.receipt != null && each.receipt.getRequestId() == requestId)
-                return Optional.of(each.receipt);
-        }
-        return Optional.empty();
+        return Optional.ofNullable(receipts.get(requestId));
     }
 
     /** Holds a response until all batches that are in flight now are committed; there is at least one. */
@@ -154,6 +156,8 @@ final class SpeculativeState {
         if (first == null || first.sequence != sequence)
             throw new IllegalStateException("batch " + sequence + " of epoch " + term
                     + " was committed, in flight is " + (first == null ? "none" : "" + first.sequence));
+        if (first.receipt != null)
+            receipts.remove(first.receipt.getRequestId());
         bytes -= first.bytes;
         sweepBatches -= first.ofSweep ? 1 : 0;
         for (DeferredResponse<?> each : first.waiting)

@@ -34,7 +34,7 @@ class SlowDiskReportsTest {
     @Test
     void reportsAreBounded() {
         assertThat(exchange(0, "x".repeat(SlowDiskReports.MAX_REPORT_BYTES + 1))).isEqualTo("c");
-        for (int broker = 1; broker <= SlowDiskReports.MAX_BROKERS; broker++)
+        for (int broker = 1; broker <= 10 * SlowDiskReports.MAX_BROKERS; broker++)
             exchange(broker, "x");
         assertThat(exchange(0, "y")).isEqualTo("c" + "x".repeat(SlowDiskReports.MAX_BROKERS));
     }

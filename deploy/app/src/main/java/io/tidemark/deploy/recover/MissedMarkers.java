@@ -2,6 +2,7 @@ package io.tidemark.deploy.recover;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.DeletionsImage;
+import io.tidemark.common.metadata.image.MarkedDeletion;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -72,7 +73,7 @@ final class MissedMarkers {
     private int epochOfMissedDeletion(Uuid id) {
         List<StoredLog> logs = logsById.getOrDefault(id, List.of());
         boolean isSuggested = logs.stream().anyMatch(StoredLog::isKept)
-                || !image.deletions().of(id).equals(reports.image().deletions().of(id));
+                || !image.deletions().storedHistory(id).equals(reports.image().deletions().storedHistory(id));
         return isSuggested ? logs.stream().mapToInt(StoredLog::highestEpoch).max().orElse(-1) : -1;
     }
 
@@ -96,7 +97,7 @@ final class MissedMarkers {
     /** Merges the deletions of the image and of the copies, which their leader epochs identify and order. */
     private List<PastDeletion.Builder> knownDeletions(Uuid id) {
         Map<Integer, List<PastDeletion>> byEpoch = Stream
-                .concat(image.deletions().of(id).stream(), copies.getOrDefault(id, List.of()).stream())
+                .concat(image.deletions().storedHistory(id).getDeletionsList().stream(), copies.getOrDefault(id, List.of()).stream())
                 .collect(Collectors.groupingBy(PastDeletion::getLeaderEpoch, TreeMap::new,
                         Collectors.toList()));
         List<PastDeletion.Builder> merged = new ArrayList<>();
@@ -126,10 +127,11 @@ final class MissedMarkers {
                 .anyMatch(each -> !each.id().topicId().equals(topic.id()));
         long lastStartMs = isNameReused && image.deletions().isKept(topic.id())
                 ? deletion.getAtMs() + COPY_LIFETIME_MS : Long.MAX_VALUE;
+        MarkedDeletion earlier = MarkedDeletion.of(deletion);
         AwaitedTransactions.Builder awaited = AwaitedTransactions.newBuilder();
         Stream.of(deletion.getName(), topic.name())
                 .flatMap(name -> openByTopic.getOrDefault(name, List.of()).stream()).distinct()
-                .filter(each -> DeletionsImage.awaits(deletion, each.producerId())) // after an earlier recovery
+                .filter(each -> earlier.awaits(each.producerId())) // after an earlier recovery
                 .filter(each -> !decided.contains(each.producerId()) && each.startMs() <= lastStartMs)
                 .forEach(each -> awaited.addProducerIds(each.producerId())
                         .setLastStartMs(Math.max(awaited.getLastStartMs(), each.startMs())));

@@ -276,7 +276,7 @@ class RecoveryPlanTest {
         keptLog("t", TOPIC, 0, 1, 2);
         coordinator(1, 10, List.of(markerCopy(4, 7)), open(7, 0), open(8, 0));
 
-        List<PastDeletion> deletions = plan().image().deletions().of(TOPIC);
+        List<PastDeletion> deletions = plan().image().deletions().storedHistory(TOPIC).getDeletionsList();
 
         assertThat(deletions).map(PastDeletion::getLeaderEpoch).containsExactly(0, 4,
                 TopicReconciliation.EPOCH_GAP);

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -174,6 +175,11 @@ public final class PartitionLog {
     /** Returns the states of all producers as they are now, for another thread. */
     public ProducerTable copyOfProducers() {
         return parts.producers().states().copy();
+    }
+
+    /** Returns a producer's state, which is valid until the next append. */
+    public Optional<ProducerState> producer(long producerId) {
+        return Optional.ofNullable(parts.producers().states().state(producerId));
     }
 
     /** Passes the states of all producers to {@code sink}, in the order of their ids. */

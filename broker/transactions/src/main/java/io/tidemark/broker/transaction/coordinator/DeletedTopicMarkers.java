@@ -5,6 +5,7 @@ import io.tidemark.broker.transaction.state.TransactionRecord;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.DeletionsImage;
+import io.tidemark.common.metadata.image.MarkedDeletion;
 import io.tidemark.common.metadata.record.MarkerKept;
 import io.tidemark.common.metadata.record.PastDeletion;
 import io.tidemark.common.metadata.record.TopicHistory;
@@ -53,9 +54,8 @@ public final class DeletedTopicMarkers {
                 MarkerKept marker = MarkerKept.newBuilder().setTopicId(UuidValues.of(id)).setName(name)
                         .setProducerId(end.producerId()).setProducerEpoch(end.producerEpoch())
                         .setCommit(end.isCommit()).build();
-                if (deletions.of(id).stream()
-                        .anyMatch(each -> mayHaveBeenOpenAt(each, transaction)
-                                && DeletionsImage.lacks(each, marker)))
+                if (deletions.marked(id).stream()
+                        .anyMatch(each -> mayHaveBeenOpenAt(each, transaction) && each.lacks(marker)))
                     missing.add(marker);
             }
         });
@@ -69,20 +69,22 @@ public final class DeletedTopicMarkers {
             return List.of();
         return transaction.topics().stream().flatMap(name -> deletions.formerlyNamed(name).stream())
                 .distinct()
-                .flatMap(id -> deletions.of(id).stream().filter(each -> mayHaveBeenOpenAt(each, transaction))
+                .flatMap(id -> deletions.marked(id).stream()
+                        .filter(each -> mayHaveBeenOpenAt(each, transaction))
                         .flatMap(each -> copy(id, each, transaction.producer().id())))
                 .toList();
     }
 
-    private static Stream<TransactionRecord> copy(Uuid topicId, PastDeletion deletion, long producerId) {
-        return deletion.getMarkersList().stream().filter(each -> each.getProducerId() == producerId)
-                .map(each -> deletion.toBuilder().clearAwaited().clearMarkers().addMarkers(each))
+    private static Stream<TransactionRecord> copy(Uuid topicId, MarkedDeletion marked, long producerId) {
+        return marked.markersOf(producerId).stream()
+                .map(each -> marked.deletion().toBuilder().clearAwaited().addMarkers(each))
                 .map(each -> TransactionRecord.copyOf(
                         TopicHistory.newBuilder().setTopicId(UuidValues.of(topicId)).addDeletions(each)
                                 .build()));
     }
 
-    private static boolean mayHaveBeenOpenAt(PastDeletion deletion, StoredTransaction transaction) {
+    private static boolean mayHaveBeenOpenAt(MarkedDeletion marked, StoredTransaction transaction) {
+        PastDeletion deletion = marked.deletion();
         return transaction.startMs() <= (deletion.hasAwaited() ? deletion.getAwaited().getLastStartMs()
                 : deletion.getAtMs() + MAX_CLOCK_SKEW_MS);
     }

@@ -6,11 +6,9 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.DeletionsImage;
+import io.tidemark.common.metadata.image.MarkedDeletion;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MarkerKept;
-import io.tidemark.common.metadata.record.PastDeletion;
-import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.Partition;
@@ -23,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -42,7 +41,25 @@ public final class InterruptedTransactions {
     private static final long RETRY_MS = 100;
     private static final Logger LOG = LoggerFactory.getLogger(InterruptedTransactions.class);
 
-    private record AppliedMarkers(int leaderEpoch, TopicHistory history) {}
+    private record AppliedMarkers(int leaderEpoch, List<MarkedDeletion> deletions) {
+        /** Returns the markers that were added since an earlier state; null if anything else has changed. */
+        @Nullable
+        List<MarkerKept> addedSince(@Nullable AppliedMarkers before) {
+            if (before == null || before.leaderEpoch != leaderEpoch
+                    || before.deletions.size() != deletions.size())
+                return null;
+            List<MarkerKept> added = new ArrayList<>();
+            for (int i = 0; i < deletions.size(); i++) {
+                MarkedDeletion was = before.deletions.get(i);
+                MarkedDeletion now = deletions.get(i);
+                if (!was.deletion().equals(now.deletion()) || was.markers().size() > now.markers().size())
+                    return null;
+                for (int next = was.markers().size(); next < now.markers().size(); next++)
+                    added.add(now.markers().get(next));
+            }
+            return added;
+        }
+    }
 
     private record DueMarker(TransactionEnd end, long firstOffset, boolean isOutcomeLost) {
         DueMarker(ProducerState open, @Nullable MarkerKept kept) {
@@ -77,18 +94,16 @@ public final class InterruptedTransactions {
         markerEnds.keySet().removeIf(each -> !isLedHere(each));
         for (Uuid id : Stream.concat(delta.histories(), delta.topics().keySet().stream()).toList()) {
             TopicImage topic = delta.after().topics().topic(id);
-            if (topic == null || withMarkers(id) == null)
+            if (topic == null || !hasMarkers(images.get(), id))
                 continue;
             for (int number = 0; number < topic.partitions().size(); number++)
                 endSoon(new TopicIdPartition(id, number, topic.name()));
         }
     }
 
-    private @Nullable TopicHistory withMarkers(Uuid topicId) {
-        TopicHistory history = images.get().deletions().histories().get(topicId);
-        return history != null
-                && history.getDeletionsList().stream()
-                        .anyMatch(each -> each.getMarkersCount() > 0 || each.hasAwaited()) ? history : null;
+    private static boolean hasMarkers(ClusterImage image, Uuid topicId) {
+        return image.deletions().marked(topicId).stream()
+                .anyMatch(each -> !each.markers().isEmpty() || each.deletion().hasAwaited());
     }
 
     private boolean isLedHere(TopicIdPartition id) {
@@ -110,7 +125,7 @@ public final class InterruptedTransactions {
 
     /** Appends the markers that a leader lacks, on its shard, and returns whether all are below its high watermark. */
     public boolean areReplicated(ShardReplicas on, Partition leader) {
-        return withMarkers(leader.id().topicId()) == null || (end(on, leader.id().topicPartition())
+        return !hasMarkers(images.get(), leader.id().topicId()) || (end(on, leader.id().topicPartition())
                 && markerEnds.getOrDefault(leader.id(), 0L) <= leader.log().highWatermark());
     }
 
@@ -119,20 +134,19 @@ public final class InterruptedTransactions {
         ClusterImage image = images.get();
         TopicImage topic = image.deletions().histories().isEmpty() ? null
                 : image.topics().topic(name.topic());
-        TopicHistory history = topic == null || image.mirrors().isReadOnly(topic.id()) ? null
-                : withMarkers(topic.id());
-        if (topic == null || history == null)
+        if (topic == null || image.mirrors().isReadOnly(topic.id()) || !hasMarkers(image, topic.id()))
             return true;
         if (!(on.find(new TopicIdPartition(topic.id(),
                 name)) instanceof ShardReplicas.PartitionLookup.Hosted(Partition here))
                 || !here.isLeader() || here.isLogHeld() || here.isMoveCompleting())
             return false;
         AppliedMarkers now = new AppliedMarkers(Objects.requireNonNull(here.registration()).leaderEpoch(),
-                history);
-        if (now.equals(applied.get(here.id())))
+                image.deletions().marked(topic.id()));
+        List<MarkerKept> added = now.addedSince(applied.get(here.id()));
+        if (added != null && added.isEmpty())
             return true;
-        due(here, history).forEach(each -> append(here, each));
-        if (!due(here, history).isEmpty())
+        due(here, now.deletions, added).forEach(each -> append(here, each));
+        if (!due(here, now.deletions, added).isEmpty())
             return false;
         markerEnds.put(here.id(), here.log().nextOffset());
         applied.put(here.id(), now);
@@ -151,32 +165,42 @@ public final class InterruptedTransactions {
                 }));
     }
 
-    /** The leader epoch of a transaction's first record shows whether it began before a deletion. */
-    private static List<DueMarker> due(Partition partition, TopicHistory history) {
+    /** @param added limits the search to the producers of these markers; null for all producers */
+    private static List<DueMarker> due(Partition partition, List<MarkedDeletion> deletions,
+            @Nullable List<MarkerKept> added) {
         PartitionLog log = partition.log();
         List<DueMarker> due = new ArrayList<>();
-        log.forEachProducer(producer -> {
-            if (!producer.hasOpenTransaction())
-                return;
-            int beganIn = log.epochAt(Math.max(producer.transactionFirstOffset(), log.logStartOffset()));
-            dueAfter(history.getDeletionsList().stream()
-                    .filter(each -> partition.id().partition() < each.getPartitions()) // later ones begin in epoch 0
-                    .filter(each -> beganIn >= 0 && beganIn <= each.getLeaderEpoch()).toList(), producer)
-                    .ifPresent(due::add);
-        });
+        Consumer<ProducerState> check = producer -> {
+            if (producer.hasOpenTransaction())
+                dueAfter(interrupting(producer, partition, deletions), producer).ifPresent(due::add);
+        };
+        if (added == null)
+            log.forEachProducer(check);
+        else
+            added.stream().map(MarkerKept::getProducerId).distinct()
+                    .forEach(id -> log.producer(id).ifPresent(check));
         return due;
     }
 
+    /** The leader epoch of a transaction's first record shows whether it began before a deletion. */
+    private static List<MarkedDeletion> interrupting(ProducerState open, Partition partition,
+            List<MarkedDeletion> deletions) {
+        PartitionLog log = partition.log();
+        int beganIn = log.epochAt(Math.max(open.transactionFirstOffset(), log.logStartOffset()));
+        return deletions.stream()
+                .filter(each -> partition.id().partition() < each.deletion().getPartitions()) // later ones begin in epoch 0
+                .filter(each -> beganIn >= 0 && beganIn <= each.deletion().getLeaderEpoch()).toList();
+    }
+
     /** If a transaction had completed before a recovery, the markers of later deletions are not its own. */
-    private static Optional<DueMarker> dueAfter(List<PastDeletion> deletions, ProducerState open) {
-        List<PastDeletion> recovered = deletions.stream().filter(PastDeletion::hasAwaited).toList();
+    private static Optional<DueMarker> dueAfter(List<MarkedDeletion> deletions, ProducerState open) {
+        List<MarkedDeletion> recovered = deletions.stream().filter(each -> each.deletion().hasAwaited())
+                .toList();
         boolean hadCompleted = !recovered.isEmpty()
-                && recovered.stream().noneMatch(each -> DeletionsImage.awaits(each, open.producerId()));
+                && recovered.stream().noneMatch(each -> each.awaits(open.producerId()));
         MarkerKept kept = (hadCompleted ? recovered : deletions).stream()
-                .flatMap(each -> each.getMarkersList().stream())
-                .filter(each -> each.getProducerId() == open.producerId()
-                        && each.getProducerEpoch() >= open.producerEpoch())
-                .findFirst().orElse(null);
+                .flatMap(each -> each.markersOf(open.producerId()).stream())
+                .filter(each -> each.getProducerEpoch() >= open.producerEpoch()).findFirst().orElse(null);
         return kept != null || hadCompleted ? Optional.of(new DueMarker(open, kept)) : Optional.empty();
     }
 }

@@ -30,6 +30,7 @@ final class ChangedKeys {
         collect(before.access().tokens(), after.access().tokens(), changed.tokens);
         collect(before.features().byName(), after.features().byName(), changed.features);
         collect(before.deletions().histories(), after.deletions().histories(), changed.histories);
+        collect(before.deletions().markedById(), after.deletions().markedById(), changed.histories);
         collect(before.deletions().purged(), after.deletions().purged(), changed.histories);
         changed.producerIds = !before.producerIds().equals(after.producerIds());
         changed.quorum = !before.quorum().equals(after.quorum());

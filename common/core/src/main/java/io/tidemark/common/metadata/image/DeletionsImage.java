@@ -21,7 +21,8 @@ import org.pcollections.TreePSet;
  * The deleted topics that are kept, and what brokers and coordinators need to catch up with deletions that they missed.
  *
  * @param keptById the topics that can be undeleted
- * @param histories the deletions of these topics, and of those that were undeleted
+ * @param histories the deletions of these topics, and of those that were undeleted, without their markers
+ * @param markedById the same deletions with their markers
  * @param idsByFormerName an index of the histories; no set is empty
  * @param purged the histories of the last topics that were purged: the evidence for deleting their logs
  * @param keptByTime an index of the kept topics, by their deletions
@@ -30,10 +31,12 @@ import org.pcollections.TreePSet;
  * @param markers the number of transaction markers in all histories
  */
 public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, TopicHistory> histories,
-        TreePMap<String, TreePSet<Uuid>> idsByFormerName, TreePMap<Uuid, TopicHistory> purged,
+        TreePMap<Uuid, List<MarkedDeletion>> markedById, TreePMap<String, TreePSet<Uuid>> idsByFormerName,
+        TreePMap<Uuid, TopicHistory> purged,
         TopicsByTime keptByTime, TopicsByTime purgedByTime, int keptPartitions, int markers) {
     public static final DeletionsImage EMPTY = new DeletionsImage(TreePMap.empty(), TreePMap.empty(),
-            TreePMap.empty(), TreePMap.empty(), TopicsByTime.EMPTY, TopicsByTime.EMPTY, 0, 0);
+            TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TopicsByTime.EMPTY, TopicsByTime.EMPTY, 0,
+            0);
 
     /** Both bounds are part of the format: all nodes must forget the same entries. */
     public static final int MAX_PURGED = 5_000;
@@ -70,10 +73,21 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         return history == null ? purged.get(id) : history;
     }
 
-    /** The deletions of a topic, the oldest first. */
+    /** The deletions of a topic without their markers, the oldest first. */
     public List<PastDeletion> of(Uuid id) {
         TopicHistory history = history(id);
         return history == null ? List.of() : history.getDeletionsList();
+    }
+
+    /** The deletions of a kept or undeleted topic with their markers, the oldest first. */
+    public List<MarkedDeletion> marked(Uuid id) {
+        return markedById.getOrDefault(id, List.of());
+    }
+
+    /** The history of a kept or undeleted topic as a snapshot stores it; an empty one for any other. */
+    public TopicHistory storedHistory(Uuid id) {
+        return histories.getOrDefault(id, TopicHistory.getDefaultInstance()).toBuilder().clearDeletions()
+                .addAllDeletions(marked(id).stream().map(MarkedDeletion::toStored).toList()).build();
     }
 
     /** The kept and the undeleted topics that were deleted under a name. */
@@ -81,29 +95,17 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         return idsByFormerName.getOrDefault(name, TreePSet.empty());
     }
 
-    /** Whether a marker would be the first of its producer after a deletion. */
-    public static boolean lacks(PastDeletion deletion, MarkerKept marker) {
-        return deletion.getName().equals(marker.getName()) && awaits(deletion, marker.getProducerId())
-                && deletion.getMarkersList().stream()
-                        .noneMatch(each -> each.getProducerId() == marker.getProducerId());
-    }
-
-    /** False if a recovery of the quorum may have lost a producer's marker, so that its next one is not the first. */
-    public static boolean awaits(PastDeletion deletion, long producerId) {
-        return !deletion.hasAwaited() || deletion.getAwaited().getProducerIdsList().contains(producerId);
-    }
-
     public boolean hasRoomForMarkers() {
         return markers < MAX_MARKERS;
     }
 
-    private static int markersIn(TopicHistory history) {
-        return history.getDeletionsList().stream().mapToInt(PastDeletion::getMarkersCount).sum();
+    private static int markersIn(List<MarkedDeletion> deletions) {
+        return deletions.stream().mapToInt(each -> each.markers().size()).sum();
     }
 
     DeletionsImage keep(KeptTopic topic) {
-        TopicHistory.Builder history = histories.getOrDefault(topic.id(), TopicHistory.getDefaultInstance())
-                .toBuilder().setTopicId(UuidValues.of(topic.id()))
+        TopicHistory.Builder history = storedHistory(topic.id()).toBuilder()
+                .setTopicId(UuidValues.of(topic.id()))
                 .addDeletions(PastDeletion.newBuilder().setName(topic.name()).setAtMs(topic.deletedAtMs())
                         .setPartitions(topic.topic().partitions().size())
                         .setLeaderEpoch(topic.leaderEpoch()));
@@ -120,23 +122,23 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         return topic;
     }
 
-    private TopicHistory.Builder requireHistory(UuidValue id) {
-        TopicHistory history = histories.get(UuidValues.toUuid(id));
-        if (history == null)
-            throw new ContradictingRecord(
-                    "topic " + UuidValues.toUuid(id) + " is neither kept nor undeleted");
-        return history.toBuilder();
+    private Uuid requireHistory(UuidValue value) {
+        Uuid id = UuidValues.toUuid(value);
+        if (!histories.containsKey(id))
+            throw new ContradictingRecord("topic " + id + " is neither kept nor undeleted");
+        return id;
     }
 
     DeletionsImage undeleted(TopicUndeleted event) {
-        TopicHistory.Builder history = requireHistory(event.getTopicId());
+        TopicHistory.Builder history = storedHistory(requireHistory(event.getTopicId())).toBuilder();
         history.getDeletionsBuilderList().getLast().setUndeletedAtMs(event.getAtMs());
         return withoutKept(UuidValues.toUuid(event.getTopicId())).with(history.build());
     }
 
     DeletionsImage purge(TopicPurged event) {
-        TopicHistory.Builder history = requireHistory(event.getTopicId()).setPurge(event);
-        history.getDeletionsBuilderList().forEach(PastDeletion.Builder::clearMarkers);
+        TopicHistory.Builder history = Objects
+                .requireNonNull(histories.get(requireHistory(event.getTopicId()))).toBuilder()
+                .setPurge(event);
         DeletionsImage rest = withoutKept(UuidValues.toUuid(event.getTopicId()));
         if (purged.size() >= MAX_PURGED)
             rest = rest.without(purgedByTime.first());
@@ -165,13 +167,14 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         return withKept(all, keptByTime, keptPartitions);
     }
 
-    DeletionsImage marked(MarkerKept event) {
-        TopicHistory.Builder history = requireHistory(event.getTopicId());
-        for (int i = 0; i < history.getDeletionsCount(); i++) {
-            if (lacks(history.getDeletions(i), event))
-                history.getDeletionsBuilder(i).addMarkers(event.toBuilder().clearTopicId().clearName());
-        }
-        return with(history.build());
+    DeletionsImage withMarker(MarkerKept event) {
+        Uuid id = requireHistory(event.getTopicId());
+        MarkerKept marker = event.toBuilder().clearTopicId().clearName().build();
+        List<MarkedDeletion> after = marked(id).stream()
+                .map(each -> each.lacks(event) ? each.plus(marker) : each)
+                .toList();
+        return withHistories(histories, markedById.plus(id, after), idsByFormerName,
+                markers + markersIn(after) - markersIn(marked(id)));
     }
 
     DeletionsImage with(TopicHistory history) {
@@ -185,7 +188,11 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         TreePMap<String, TreePSet<Uuid>> index = rest.idsByFormerName;
         for (PastDeletion each : history.getDeletionsList())
             index = index.plus(each.getName(), index.getOrDefault(each.getName(), TreePSet.empty()).plus(id));
-        return rest.withHistories(histories.plus(id, history), index, rest.markers + markersIn(history));
+        List<MarkedDeletion> marked = history.getDeletionsList().stream().map(MarkedDeletion::of).toList();
+        TopicHistory unmarked = history.toBuilder().clearDeletions()
+                .addAllDeletions(marked.stream().map(MarkedDeletion::deletion).toList()).build();
+        return rest.withHistories(histories.plus(id, unmarked), markedById.plus(id, marked), index,
+                rest.markers + markersIn(marked));
     }
 
     private DeletionsImage without(Uuid id) {
@@ -199,7 +206,8 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
             TreePSet<Uuid> left = index.getOrDefault(each.getName(), TreePSet.empty()).minus(id);
             index = left.isEmpty() ? index.minus(each.getName()) : index.plus(each.getName(), left);
         }
-        return withHistories(histories.minus(id), index, markers - markersIn(history));
+        return withHistories(histories.minus(id), markedById.minus(id), index,
+                markers - markersIn(marked(id)));
     }
 
     private DeletionsImage withoutKept(Uuid id) {
@@ -210,18 +218,21 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
     }
 
     private DeletionsImage withKept(TreePMap<Uuid, KeptTopic> byId, TopicsByTime byTime, int partitions) {
-        return new DeletionsImage(byId, histories, idsByFormerName, purged, byTime, purgedByTime, partitions,
+        return new DeletionsImage(byId, histories, markedById, idsByFormerName, purged, byTime, purgedByTime,
+                partitions,
                 markers);
     }
 
     private DeletionsImage withHistories(TreePMap<Uuid, TopicHistory> byId,
-            TreePMap<String, TreePSet<Uuid>> byName, int markerCount) {
-        return new DeletionsImage(keptById, byId, byName, purged, keptByTime, purgedByTime, keptPartitions,
+            TreePMap<Uuid, List<MarkedDeletion>> marked, TreePMap<String, TreePSet<Uuid>> byName,
+            int markerCount) {
+        return new DeletionsImage(keptById, byId, marked, byName, purged, keptByTime, purgedByTime,
+                keptPartitions,
                 markerCount);
     }
 
     private DeletionsImage withPurged(TreePMap<Uuid, TopicHistory> byId, TopicsByTime byTime) {
-        return new DeletionsImage(keptById, histories, idsByFormerName, byId, keptByTime, byTime,
+        return new DeletionsImage(keptById, histories, markedById, idsByFormerName, byId, keptByTime, byTime,
                 keptPartitions, markers);
     }
 

@@ -151,7 +151,7 @@ public final class ImageReplay {
             case KEPT_REPLICAS_SUSPECTED ->
                 deletions = deletions.suspected(record.getKeptReplicasSuspected());
             case MARKER_KEPT ->
-                history(record.getMarkerKept().getTopicId(), deletions.marked(record.getMarkerKept()));
+                history(record.getMarkerKept().getTopicId(), deletions.withMarker(record.getMarkerKept()));
             case BROKER_REGISTERED -> registered(record.getBrokerRegistered());
             case BROKER_FENCED -> fenced(record.getBrokerFenced());
             case BROKER_UNFENCED -> unfenced(record.getBrokerUnfenced());

@@ -37,7 +37,8 @@ public final class ImageWriter implements Iterator<MetadataRecord> {
         sections.add(image.deletions().keptById().values().stream().flatMap(each -> each.toRecords().stream())
                 .iterator());
         sections.add(new TopicRecords(image.topics().all()));
-        add(image.deletions().histories().values(), each -> record().setTopicHistory(each));
+        add(image.deletions().histories().keySet(),
+                id -> record().setTopicHistory(image.deletions().storedHistory(id)));
         add(image.deletions().purged().values(), each -> record().setTopicHistory(each));
         addSettings(image);
         sections.add(image.unknownRecords().records().iterator());

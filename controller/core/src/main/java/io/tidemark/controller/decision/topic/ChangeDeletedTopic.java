@@ -56,8 +56,8 @@ public final class ChangeDeletedTopic {
 
     private static ControllerResult<DeletedTopicsResponse> keep(DeletionsImage deletions, MarkerKept marker) {
         Uuid id = UuidValues.toUuid(marker.getTopicId());
-        boolean isNew = !deletions.isPurged(id) && deletions.hasRoomForMarkers()
-                && deletions.of(id).stream().anyMatch(each -> DeletionsImage.lacks(each, marker));
+        boolean isNew = deletions.hasRoomForMarkers()
+                && deletions.marked(id).stream().anyMatch(each -> each.lacks(marker));
         return new ControllerResult<>(
                 isNew ? List.of(MetadataRecord.newBuilder().setMarkerKept(marker).build()) : List.of(),
                 DeletedTopicsResponse.getDefaultInstance());

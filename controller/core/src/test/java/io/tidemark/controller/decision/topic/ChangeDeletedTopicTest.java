@@ -242,7 +242,7 @@ class ChangeDeletedTopicTest {
                 .setProducerId(7);
         change(request().setMarker(marker.setCommit(true)));
         change(request().setMarker(marker.setCommit(false)));
-        assertThat(image.deletions().of(id).getLast().getMarkersList()).map(MarkerKept::getCommit)
+        assertThat(image.deletions().marked(id).getLast().markers()).map(MarkerKept::getCommit)
                 .containsExactly(true);
 
         image = image.replay(Events
@@ -252,7 +252,7 @@ class ChangeDeletedTopicTest {
                                         Collections.nCopies(DeletionsImage.MAX_MARKERS, marker.build()))))
                 .build());
         change(request().setMarker(marker.setProducerId(8)));
-        assertThat(image.deletions().of(id).getLast().getMarkersCount())
+        assertThat(image.deletions().marked(id).getLast().markers().size())
                 .isEqualTo(DeletionsImage.MAX_MARKERS);
     }
 
@@ -264,6 +264,14 @@ class ChangeDeletedTopicTest {
             delete("scratch");
         });
         assertThat(image.deletions().kept()).hasSize(10_000);
+    }
+
+    @LevelCost.Check
+    void theCostOfAMarkerDoesNotGrowWithThoseOfItsTopic() {
+        delete("orders");
+        LevelCost.require(DeletionsImage.MAX_MARKERS, i -> change(request().setMarker(
+                MarkerKept.newBuilder().setTopicId(UuidValues.of(id)).setName("orders").setProducerId(i))));
+        assertThat(image.deletions().hasRoomForMarkers()).isFalse();
     }
 
     @LevelCost.Check

@@ -133,22 +133,19 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             boolean isWaiting = lookup instanceof PartitionLookup.Unavailable
                     && BatchFrame.producerId(append.openBatch()) < 0
                     && on.awaitLog(append.openTarget(), append.appendDeadlineMs(),
-                            () -> afterOpening(on, append, request));
+                            () -> readAhead(on, on.find(append.openTarget()), append, request));
             if (!isWaiting)
                 readAhead(on, lookup, append, request);
         }
     }
 
-    private void afterOpening(ShardReplicas on, PartitionAppend append,
-            ApiRequest<ProduceRequestData> request) {
-        if (ClientWrite.isAbandoned(request))
-            append.refuse(Errors.REQUEST_TIMED_OUT, null);
-        else
-            readAhead(on, on.find(append.openTarget()), append, request);
-    }
-
     private void readAhead(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
             ApiRequest<ProduceRequestData> request) {
+        // The client may have given up while the batch waited for a stuck shard, or for its log.
+        if (ClientWrite.isAbandoned(request)) {
+            append.refuse(Errors.REQUEST_TIMED_OUT, null);
+            return;
+        }
         ParallelChecks parallel = checksOf(on);
         if (lookup instanceof PartitionLookup.Hosted(Partition partition))
             append.arrivedAt(partition);

@@ -77,7 +77,7 @@ class FailoverSimulationTest {
 
     @Test
     void requestsOfAWriterThatHasGivenUpAreDropped() {
-        Seeds.forEach("failover", 2, 100, new ClientScenarios.RepeatedWrites()::accept);
+        Seeds.forEach("failover", 4, 100, new ClientScenarios.RepeatedWrites()::accept);
     }
 
     @Test

@@ -23,7 +23,7 @@ final class PacedDirectory implements DirectoryWrites {
     private final WriteBack writeBack;
     private final List<WriteQueue> queues;
     @SuppressWarnings("ThreadLocalUsage") // A directory lasts as long as its process.
-    private final ThreadLocal<@Nullable WriteQueue> lastQueue = new ThreadLocal<>();
+    private final ThreadLocal<Integer> lastIndex = ThreadLocal.withInitial(() -> 0);
     private final @Nullable Executor ownFlushThreads;
     private final PendingWork awaitedFlushes;
     private volatile Consumer<IOException> failureListener = _ -> {};
@@ -51,12 +51,16 @@ final class PacedDirectory implements DirectoryWrites {
     private @Nullable WriteQueue queue() {
         if (queues.isEmpty())
             return null;
-        WriteQueue own = lastQueue.get();
-        if (own == null || !own.isOnShard()) {
-            own = queues.stream().filter(WriteQueue::isOnShard).findAny().orElse(null);
-            lastQueue.set(own);
+        WriteQueue last = queues.get(lastIndex.get());
+        if (last.isOnShard())
+            return last;
+        for (int i = 0; i < queues.size(); i++) {
+            if (queues.get(i).isOnShard()) {
+                lastIndex.set(i);
+                return queues.get(i);
+            }
         }
-        return own;
+        return null;
     }
 
     DiskFile openForAppend(Path file) throws IOException {

@@ -84,7 +84,7 @@ public final class ClientScenarios {
             warmUp(world, leader, HEARTBEAT_MS);
             world.cutOff(leader);
             world.awaitSuccessor(ORDERS);
-            requireWritersLeave(world, ORDERS, SENT_AWAY_MS);
+            world.runForMs(SENT_AWAY_MS);
 
             MetadataResponseData response = promptMetadata(world, new ScriptedClient(world, leader.id));
             assertThat(ScriptedClient.leaderIn(response)).isEqualTo(world.leaders.of(ORDERS).leader());

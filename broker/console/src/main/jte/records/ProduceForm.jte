@@ -1,4 +1,4 @@
-@import io.tidemark.broker.console.records.RecordPages.ProduceForm
+@import io.tidemark.broker.console.records.ProducePages.ProduceForm
 @import io.tidemark.broker.console.web.Href
 @import io.tidemark.broker.console.web.MenuItem
 @param ProduceForm view

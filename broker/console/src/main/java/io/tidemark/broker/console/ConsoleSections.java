@@ -8,6 +8,7 @@ import io.tidemark.broker.console.cluster.OverviewPages;
 import io.tidemark.broker.console.groups.GroupPages;
 import io.tidemark.broker.console.mirrors.MirrorPages;
 import io.tidemark.broker.console.moves.ReassignmentPages;
+import io.tidemark.broker.console.records.ProducePages;
 import io.tidemark.broker.console.records.RecordListPages;
 import io.tidemark.broker.console.records.RecordPages;
 import io.tidemark.broker.console.schemas.SchemaPages;
@@ -25,6 +26,7 @@ public final class ConsoleSections {
         TopicPages.addTo(routes);
         RecordListPages.addTo(routes);
         RecordPages.addTo(routes);
+        ProducePages.addTo(routes);
         GroupPages.addTo(routes);
         SchemaPages.addTo(routes);
         MirrorPages.addTo(routes);

@@ -11,7 +11,7 @@
     <label>Subject of the key<input name="key-subject" value="${view.key().subject()}" placeholder="${view.topic()}-key"></label>
     <label>Protobuf message of the key<input name="key-message" value="${view.key().message()}" placeholder="The schema's first"></label>
   </div>
-  <label>Value<textarea name="value" rows="8" spellcheck="false"></textarea><small>In a compacted topic, a null value deletes the key.</small></label>
+  <label>Value<textarea name="value" rows="8" spellcheck="false"></textarea><small>In a compacted topic, the record goes to the partitions that have its key, and a null value deletes the key.</small></label>
   <div class="columns">
     @template.records.format("value", view.value().format())
     <label>Subject of the value<input name="subject" value="${view.value().subject()}" placeholder="${view.topic()}-value"></label>

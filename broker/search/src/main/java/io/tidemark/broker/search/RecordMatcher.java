@@ -2,6 +2,7 @@ package io.tidemark.broker.search;
 
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.common.schema.SchemaIdFormat;
+import io.tidemark.common.status.KeyBloomFilter;
 import io.tidemark.common.status.ScanFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,10 +24,12 @@ final class RecordMatcher {
     private final @Nullable SoughtText text;
     private final @Nullable JsonField field;
     private final ValueSchemas.JsonDecoder decoder;
+    private final @Nullable KeyBloomFilter keys;
     private boolean decodes;
 
     RecordMatcher(ScanFilter filter, ValueSchemas.JsonDecoder decoder) {
         this.decoder = decoder;
+        keys = filter.getKeyBloomFilter().isEmpty() ? null : KeyBloomFilter.parse(filter.getKeyBloomFilter());
         key = filter.hasKey() ? new SoughtText(filter.getKey()) : null;
         headerName = filter.hasHeader() ? filter.getHeader().getName().toByteArray() : null;
         headerValue = filter.getHeader().hasValue() ? new SoughtText(filter.getHeader().getValue()) : null;
@@ -48,6 +51,8 @@ final class RecordMatcher {
     }
 
     FilterResult test(BatchCursor record) {
+        if (keys != null && (record.key().length() < 0 || !keys.mayContain(record.key().buffer())))
+            return FilterResult.MISMATCH;
         try {
             return (headerName == null || lastHeader(record, headerName, headerValue) >= 0)
                     && (key == null || hasKey(record, key)) && (text == null || hasText(record, text))

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.schema.SchemaIdFormat;
+import io.tidemark.common.status.KeyBloomFilter;
 import io.tidemark.common.status.ScanFilter;
 import io.tidemark.common.status.ScanGap;
 import io.tidemark.common.status.ScanHeader;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -99,6 +101,29 @@ class ScanStepTest {
         assertThat(search(ScanRequest.newBuilder().setFilter(BY_KEY), this::read, 0, end))
                 .containsExactly(1L);
         assertThat(gaps).singleElement().returns(0L, ScanGap::getFrom).returns(1L, ScanGap::getTo);
+    }
+
+    @Test
+    void aBloomFilterPassesAllOfItsKeysAndFewOthers() {
+        int sought = 10_000;
+        for (int batch = 0; batch < 10; batch++)
+            append(CompressionType.NONE, IntStream.range(batch * sought, (batch + 1) * sought)
+                    .mapToObj(key -> new SimpleRecord(bytes("k" + key), null)).toArray(SimpleRecord[]::new));
+        KeyBloomFilter filter = KeyBloomFilter
+                .of(IntStream.range(0, sought).mapToObj(key -> ByteBuffer.wrap(bytes("k" + key))).toList());
+
+        List<Long> passed = search(ScanRequest.newBuilder().setMaxMatchesPerRange(sought)
+                .setFilter(ScanFilter.newBuilder().setKeyBloomFilter(filter.toBytes())), this::read, 0, end);
+
+        assertThat(passed.get(sought - 1)).isEqualTo(sought - 1);
+        assertThat(passed).hasSizeLessThan(sought + 300);
+    }
+
+    @Test
+    void theBitsOfAKeyAreTheSameInEachRelease() {
+        assertThat(BitSet.valueOf(
+                KeyBloomFilter.of(List.of(ByteBuffer.wrap(bytes("123456789")))).toBytes().toByteArray()))
+                .hasToString("{3, 146, 180}");
     }
 
     @Test

@@ -53,7 +53,7 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
     @Option(names = "--shift", paramLabel = "N", description = "N records further, or back if N is negative, but not beyond the ends of the log. Refused if it exceeds the lag of every partition.")
     private @Nullable Long shift;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "The offsets that 'groups export' has printed; --topic and --all-topics select some of them.")
+    @Option(names = "--file", paramLabel = "FILE", description = "The offsets that 'groups export' has printed, or CSV with topic, partition and offset; --topic and --all-topics select some of them.")
     private @Nullable Path file;
 
     @Option(names = "--create", description = "Create the group if it does not exist, even if another one has a similar name.")
@@ -76,7 +76,7 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
     @Override
     public Integer call() throws CommandException {
         check();
-        Map<TopicPartition, Long> saved = file == null ? Map.of() : OffsetLines.read(file);
+        Map<TopicPartition, Long> saved = file == null ? Map.of() : OffsetLines.read(file, name);
         OffsetChanges changes;
         boolean isNew;
         try (ClusterClient clusterClient = options.connect()) {

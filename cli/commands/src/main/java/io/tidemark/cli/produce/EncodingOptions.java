@@ -46,9 +46,13 @@ final class EncodingOptions {
         if (keySubject == null && (keyVersion != VersionName.LATEST || keyMessage != null))
             return "--key-schema-version and --key-message need --key-schema";
         if (keySubject != null && !hasKeys)
-            return "--key-schema needs --key-separator or --json";
+            return "--key-schema needs --key, --key-separator or --json";
         return registry.isGiven() && subject == null && keySubject == null
                 ? "--registry needs --schema or --key-schema" : null;
+    }
+
+    boolean encodesValues() {
+        return subject != null;
     }
 
     /** Returns a format that encodes the records of another one; that one itself if no schema is named. */

@@ -19,11 +19,11 @@ sealed interface LineFormat {
     ProducerRecord<byte[], byte[]> record(String topic, @Nullable Integer partition, byte[] line)
             throws MalformedLine;
 
-    /** Each line is a value. */
-    record Value() implements LineFormat {
+    /** Each line is a value, and all have the same key, or none. */
+    record Value(@Nullable String key) implements LineFormat {
         @Override
         public ProducerRecord<byte[], byte[]> record(String topic, @Nullable Integer partition, byte[] line) {
-            return new ProducerRecord<>(topic, partition, null, line);
+            return new ProducerRecord<>(topic, partition, key == null ? null : key.getBytes(StandardCharsets.UTF_8), line);
         }
     }
 

@@ -45,12 +45,21 @@ public final class RecordSender {
         return isStopped;
     }
 
-    /** Sends a record; blocks while the producer's buffer is full. */
-    public void send(long line, ProducerRecord<byte[], byte[]> record) throws MalformedLine {
+    /** Refuses a record for a partition that does not exist. */
+    void check(ProducerRecord<byte[], byte[]> record) throws MalformedLine {
         Integer partition = record.partition();
         if (partition != null && partition >= partitions)
             throw new MalformedLine(
                     "is for partition " + partition + ", and the last one is " + (partitions - 1));
+    }
+
+    /** Sends a record; blocks while the producer's buffer is full. */
+    public void send(long line, ProducerRecord<byte[], byte[]> record) throws MalformedLine {
+        check(record);
+        sendChecked(line, record);
+    }
+
+    void sendChecked(long line, ProducerRecord<byte[], byte[]> record) {
         sent.incrementAndGet();
         try {
             var _ = producer.send(record, (_, problem) -> count(line, problem));

@@ -2,11 +2,11 @@ package io.tidemark.cli.produce;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.ResourceSettings;
 import java.util.Map;
-import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
@@ -24,19 +24,14 @@ public record TopicLimits(int partitions, int messageBytes) {
     private static final long MEMORY_BYTES = 64L << 20;
 
     public static TopicLimits read(ClusterClient clusterClient, String topic) throws CommandException {
-        return new TopicLimits(clusterClient.topic(topic, AclOperation.WRITE).partitions().size(),
-                messageBytes(clusterClient, topic));
+        return of(clusterClient.topic(topic, AclOperation.WRITE),
+                ResourceSettings.ofTopicIfPermitted(clusterClient, topic));
     }
 
-    private static int messageBytes(ClusterClient clusterClient, String topic) {
-        try {
-            ConfigEntry entry = clusterClient.config(ConfigResource.Type.TOPIC, topic)
-                    .get(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
-            return entry == null ? DEFAULT_MESSAGE_BYTES : Integer.parseInt(entry.value());
-        } catch (CommandException notPermitted) {
-            // A principal that may write to a topic may lack the permission to describe its configs.
-            return DEFAULT_MESSAGE_BYTES;
-        }
+    static TopicLimits of(TopicDescription topic, ResourceSettings settings) {
+        String messageBytes = settings.get(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
+        return new TopicLimits(topic.partitions().size(),
+                messageBytes == null ? DEFAULT_MESSAGE_BYTES : Integer.parseInt(messageBytes));
     }
 
     /**

@@ -8,9 +8,6 @@ import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfig.Role;
 import io.tidemark.common.config.Voter;
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
@@ -90,10 +87,10 @@ final class AddVoterCommand extends ConnectingCommand {
 
         private static Properties readMeta(Path file, int nodeId) throws CommandException {
             Properties meta = new Properties();
-            try (Reader reader = Files.newBufferedReader(file)) {
-                meta.load(reader);
+            try {
+                meta.putAll(PropertiesFile.read(file));
                 return meta;
-            } catch (IOException | IllegalArgumentException e) {
+            } catch (CommandException e) {
                 throw new CommandException(
                         "%s cannot be read; start node %d once, and run this on its machine, in the folder "
                                 .formatted(file.toAbsolutePath(), nodeId) + "where it was started",

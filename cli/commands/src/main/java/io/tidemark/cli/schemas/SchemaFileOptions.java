@@ -8,13 +8,11 @@ import io.tidemark.common.admin.registry.SchemaCandidate;
 import io.tidemark.common.admin.registry.SchemaDefinition;
 import io.tidemark.common.admin.registry.SchemaDefinition.NamedReference;
 import io.tidemark.common.admin.registry.VersionName;
-import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaType;
 import io.tidemark.common.text.TextEncoding;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -59,22 +57,13 @@ final class SchemaFileOptions {
     }
 
     private static String text(Path file) throws CommandException {
-        try (InputStream in = file.toString().equals("-") ? System.in : new FileInputStream(file.toFile())) {
-            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-            if (bytes.length > MAX_FILE_BYTES)
-                throw new CommandException("'" + file + "' is too large: a schema may have "
-                        + ConsoleText.count(SchemaLimits.MAX_TEXT_CHARS, "character"));
-            String text = TextEncoding.decode(ByteBuffer.wrap(bytes));
-            // The registry stores no comments, so their encoding does not matter.
-            if (withoutComments(text).indexOf(TextEncoding.MALFORMED) >= 0 && !TextEncoding.isUtf8(bytes))
-                throw new CommandException("'" + file
-                        + "' is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
-            if (text.isBlank())
-                throw new CommandException("'" + file + "' is empty");
-            return text;
-        } catch (IOException e) {
-            throw new CommandException("Failed to read the schema: " + e.getMessage(), e);
-        }
+        byte[] bytes = TextFile.bytes(file, MAX_FILE_BYTES);
+        String text = TextEncoding.decode(ByteBuffer.wrap(bytes));
+        // The registry stores no comments, so their encoding does not matter.
+        TextFile.requireDecoded(file, bytes, withoutComments(text));
+        if (text.isBlank())
+            throw new CommandException("'" + file + "' is empty");
+        return text;
     }
 
     private static String withoutComments(String text) {

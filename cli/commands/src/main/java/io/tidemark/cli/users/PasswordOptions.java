@@ -3,6 +3,8 @@ package io.tidemark.cli.users;
 import io.tidemark.cli.Terminal;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.UserCredentials;
+import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.text.TextEncoding;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -10,7 +12,6 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -46,12 +47,11 @@ final class PasswordOptions {
         Path file = source == null ? null : source.file;
         if (file == null && Terminal.isIn())
             return prompt(System.console());
-        try (Reader reader = file == null || file.toString().equals("-")
-                ? new InputStreamReader(System.in, StandardCharsets.UTF_8)
-                : Files.newBufferedReader(file)) {
+        Path input = file == null ? TextFile.STDIN : file;
+        try (Reader reader = new InputStreamReader(TextFile.open(input), StandardCharsets.UTF_8)) {
             return firstLine(reader);
         } catch (IOException e) {
-            throw new CommandException("Failed to read the password: " + e, e);
+            throw TextFile.failure(input, e);
         }
     }
 
@@ -92,7 +92,10 @@ final class PasswordOptions {
         if (length == 0 || length > MAX_CHARS)
             throw new CommandException(length == 0 ? "The password is empty"
                     : "The password is longer than " + MAX_CHARS + " characters");
-        return new String(start, 0, length);
+        String password = new String(start, 0, length);
+        if (password.indexOf(TextEncoding.MALFORMED) >= 0)
+            throw new CommandException("The password is not in UTF-8; " + TextFile.CONVERT);
+        return password;
     }
 
     private static String prompt(@Nullable Console console) throws CommandException {

@@ -3,7 +3,10 @@ package io.tidemark.cli.produce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.cli.produce.InputLines.Content;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.text.LineTooLong;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -25,7 +28,7 @@ class InputLinesTest {
 
     private static InputLines lines(Path... files) {
         return new InputLines(List.of(files),
-                new ByteArrayInputStream("typed".getBytes(StandardCharsets.UTF_8)), 1_000);
+                new ByteArrayInputStream("typed".getBytes(StandardCharsets.UTF_8)), Content.LINES, 1_000);
     }
 
     private static List<String> readAll(InputLines lines) throws IOException {
@@ -38,9 +41,32 @@ class InputLinesTest {
     @Test
     void filesFollowEachOtherAndEachHasItsEncoding() throws Exception {
         InputLines lines = lines(file("bom", "\uFEFFä\r\nb\r\n", StandardCharsets.UTF_8),
-                file("empty", "", StandardCharsets.UTF_8), InputLines.STDIN,
+                file("empty", "", StandardCharsets.UTF_8), TextFile.STDIN,
                 file("utf16", "\uFEFFé\nlast", StandardCharsets.UTF_16LE));
         assertThat(readAll(lines)).containsExactly("ä", "b", "typed", "é", "last");
+    }
+
+    @Test
+    void aWholeFileKeepsItsMarkAndItsLineEndings() throws Exception {
+        Path file = file("utf16", "\uFEFFa\r\nb\n", StandardCharsets.UTF_16LE);
+        InputLines whole = new InputLines(List.of(file, file("empty", "", StandardCharsets.UTF_8),
+                file("large", "x".repeat(100_000), StandardCharsets.UTF_8)), System.in, Content.WHOLE, 1_000);
+
+        assertThat(whole.next()).isEqualTo(Files.readAllBytes(file));
+        assertThat(whole.next()).isEmpty();
+        assertThatThrownBy(whole::next).isInstanceOf(LineTooLong.class);
+        assertThat(whole.describe(1)).isEqualTo("The file " + file);
+    }
+
+    @Test
+    void onlyStdinMakesTheReaderWait() throws Exception {
+        Path file = file("unended", "a", StandardCharsets.UTF_8);
+        InputLines lines = lines(file, file, TextFile.STDIN);
+
+        assertThat(lines.next()).isNotNull();
+        assertThat(lines.isReady()).isTrue();
+        assertThat(lines.next()).isNotNull();
+        assertThat(lines.isReady()).isFalse();
     }
 
     @Test
@@ -70,7 +96,7 @@ class InputLinesTest {
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining("missing': there is no");
         assertThatThrownBy(() -> lines(good, directory).check()).hasMessageContaining("it is a directory");
-        assertThatThrownBy(() -> lines(InputLines.STDIN, InputLines.STDIN).check())
+        assertThatThrownBy(() -> lines(TextFile.STDIN, TextFile.STDIN).check())
                 .hasMessageContaining("only once");
     }
 }

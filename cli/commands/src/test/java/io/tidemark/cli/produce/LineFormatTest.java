@@ -33,6 +33,6 @@ class LineFormatTest {
     /** As with Kafka's console producer. */
     @Test
     void anEmptyLineIsAnEmptyValueWhereALineIsAValue() throws Exception {
-        assertThat(new LineFormat.Value().record("t", null, line("")).value()).isEmpty();
+        assertThat(new LineFormat.Value(null).record("t", null, line("")).value()).isEmpty();
     }
 }

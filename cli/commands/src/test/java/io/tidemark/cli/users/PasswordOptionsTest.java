@@ -7,8 +7,11 @@ import io.tidemark.common.admin.CommandException;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -36,6 +39,14 @@ class PasswordOptionsTest {
         Path file = Files.writeString(directory.resolve("password"), " pass word \r\nanother line\n");
         assertThat(get(out, "--password-file", file.toString())).isEqualTo(" pass word ");
         assertThat(out.toString()).isEmpty();
+    }
+
+    @Test
+    void aByteOrderMarkIsNoPartOfThePassword(@TempDir Path directory) throws Exception {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            Path file = Files.writeString(directory.resolve("password"), "\uFEFFsecret\r\n", charset);
+            assertThat(get(new StringWriter(), "--password-file", file.toString())).isEqualTo("secret");
+        }
     }
 
     @Test

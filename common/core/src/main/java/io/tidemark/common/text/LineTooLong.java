@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class LineTooLong extends IOException {
     private static final long serialVersionUID = 1;
 
-    LineTooLong(long line, int maxBytes) {
+    public LineTooLong(long line, int maxBytes) {
         super("Line " + line + " has more than " + maxBytes + " bytes");
     }
 }

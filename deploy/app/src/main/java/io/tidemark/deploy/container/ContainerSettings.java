@@ -2,8 +2,8 @@ package io.tidemark.deploy.container;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.PropertiesFile;
+import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.text.PropertiesDecoder;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -32,6 +32,7 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
     /** The distribution's own folder, which always has a file. */
     private static final String EXAMPLES = "opt/tidemark/config";
     private static final String SECRETS = "etc/kafka/secrets";
+    private static final int MAX_SECRET_BYTES = 1 << 20;
     private static final List<String> LOG_DIR_KEYS = List.of("log.dirs", "log.dir");
     private static final String LISTENERS = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
@@ -175,13 +176,13 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
     /** The error does not name the file, since the password itself is often given by mistake. */
     private static String password(Path file, String key) throws CommandException {
         try {
-            return PropertiesDecoder.decode(ByteBuffer.wrap(Files.readAllBytes(file))).strip();
-        } catch (IOException e) {
+            return PropertiesDecoder.decode(ByteBuffer.wrap(TextFile.bytes(file, MAX_SECRET_BYTES))).strip();
+        } catch (CommandException e) {
             throw new CommandException(
                     ("%s must name a file in /%s that has the password, and that the container's"
                             + " user can read (%s)").formatted(variableOf(key),
                                     SECRETS,
-                                    e.getClass().getSimpleName()));
+                                    Files.exists(file) ? "it cannot be read" : "there is no such file"));
         }
     }
 

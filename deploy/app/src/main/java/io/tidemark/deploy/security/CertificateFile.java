@@ -3,7 +3,6 @@ package io.tidemark.deploy.security;
 import io.tidemark.cli.PrivateFiles;
 import io.tidemark.common.admin.CommandException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.time.Duration;
@@ -18,7 +17,7 @@ import java.util.List;
  */
 record CertificateFile(Path path, KeyAndCertificate identity, List<String> hosts) {
     static CertificateFile read(Path path) throws CommandException, IOException {
-        KeyAndCertificate identity = KeyAndCertificate.parse(Files.readString(path), path.toString());
+        KeyAndCertificate identity = KeyAndCertificate.read(path);
         try {
             Collection<List<?>> names = identity.certificate().getSubjectAlternativeNames();
             return new CertificateFile(path, identity, names == null ? List.of()

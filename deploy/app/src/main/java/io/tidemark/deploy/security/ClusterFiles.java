@@ -135,7 +135,7 @@ public final class ClusterFiles {
     private CertificateAuthority authority(List<Path> existing) throws CommandException, IOException {
         Path file = directory.resolve(AUTHORITY_KEY);
         if (Files.exists(file))
-            return new CertificateAuthority(KeyAndCertificate.parse(Files.readString(file), file.toString()),
+            return new CertificateAuthority(KeyAndCertificate.read(file),
                     clock, randomness);
         if (Files.exists(directory.resolve(AUTHORITY)) || !existing.isEmpty())
             throw new CommandException(

@@ -53,7 +53,7 @@ final class RenewCertificatesCommand extends ConsoleCommand {
         Table table = new Table("FILE", "ENDS", "NEW END");
         for (CertificateFile each : ending) {
             CertificateAuthority authority = new CertificateAuthority(
-                    KeyAndCertificate.parse(Files.readString(file), file.toString()), SystemClock.INSTANCE,
+                    KeyAndCertificate.read(file), SystemClock.INSTANCE,
                     SystemRandomness.INSTANCE);
             table.row(each.path(), ListCertificatesCommand.day(each.end()),
                     dryRun ? null

@@ -35,7 +35,7 @@ class ArchitectureTest {
     private static final Map<String, String> OPENS_FILES = Map.of( //
             PORT, "it is the port", //
             "io.tidemark.common.config", "reads server.properties before there is a disk to hand in", //
-            "io.tidemark.common.admin.cluster", "an operator's property files", //
+            "io.tidemark.common.admin.text", "the files that users give to commands", //
             "io.tidemark.common.admin.plan", "an operator's reassignment plans", //
             "io.tidemark.cli", "an operator's files: profiles, schemas, records", //
             "io.tidemark.deploy", "an operator's files, given on the command line");

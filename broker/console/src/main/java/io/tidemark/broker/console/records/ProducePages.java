@@ -10,19 +10,27 @@ import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.records.KeyPlacement;
+import io.tidemark.common.admin.records.KeyPlacement.Compaction;
 import io.tidemark.common.admin.records.MalformedLine;
+import io.tidemark.common.admin.records.PlacementReport;
 import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.registry.PayloadEncoder;
 import io.tidemark.common.admin.registry.VersionName;
+import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.schema.SchemaLimits;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -36,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The form for a new record, and the sending of records. */
 public final class ProducePages {
+    private static final Duration KEY_SEARCH_TIME = Duration.ofSeconds(10);
     private static final int MAX_HEADERS = 1_000;
     /** An idempotent producer would be refused its id first, which hides the right that the user lacks. */
     private static final Map<String, Object> ONE_ATTEMPT = Map.of(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
@@ -45,6 +54,10 @@ public final class ProducePages {
     /** {@code failure} says why the preselected formats may be wrong. */
     public record ProduceForm(String topic, FormatGuess key, FormatGuess value,
             String failure) implements View {}
+
+    /** A record was written, but has not reached its key, or may not have. */
+    public record ProduceWarning(String topic, String written, List<String> warnings,
+            boolean isWorthRepeating) implements View {}
 
     private ProducePages() {}
 
@@ -62,14 +75,15 @@ public final class ProducePages {
 
     private static PageResult produce(Visit visit) throws CommandException {
         String topic = visit.cluster().topic(visit.require("topic"), AclOperation.WRITE).name();
-        SeeOther list = send(visit, new ProducerRecord<>(topic, targetPartition(visit),
+        PageResult result = send(visit, new ProducerRecord<>(topic, targetPartition(visit),
                 input(visit, RecordPart.KEY), input(visit, RecordPart.VALUE), headers(visit)));
         FieldFormat ofKeys = format(visit, RecordPart.KEY).shownAs();
         FieldFormat ofValues = format(visit, RecordPart.VALUE).shownAs();
         // The automatic format would show an integer in hex.
-        return !ofKeys.isInteger() && !ofValues.isInteger() ? list
-                : new SeeOther(list.target().with("key-format", ofKeys.isInteger() ? ofKeys.parameter() : "")
-                        .with("format", ofValues.isInteger() ? ofValues.parameter() : ""), list.notice());
+        if (!(result instanceof SeeOther list) || (!ofKeys.isInteger() && !ofValues.isInteger()))
+            return result;
+        return new SeeOther(list.target().with("key-format", ofKeys.isInteger() ? ofKeys.parameter() : "")
+                .with("format", ofValues.isInteger() ? ofValues.parameter() : ""), list.notice());
     }
 
     static @Nullable Integer targetPartition(Visit visit) throws CommandException {
@@ -124,7 +138,8 @@ public final class ProducePages {
                 .toList();
     }
 
-    static SeeOther send(Visit visit, ProducerRecord<byte[], byte[]> record)
+    /** Sends a record; in a compacted topic, to the partitions that have its key. */
+    static PageResult send(Visit visit, ProducerRecord<byte[], byte[]> record)
             throws CommandException {
         if (record.topic().equals(RegistryTopic.NAME))
             throw new CommandException(
@@ -132,13 +147,44 @@ public final class ProducePages {
         // A producer would create a mistyped topic.
         TopicPartitions.read(visit.cluster(), record.topic(), Stream.ofNullable(record.partition()).toList(),
                 AclOperation.WRITE);
-        try (Producer<byte[], byte[]> producer = visit.cluster()
-                .producer(ONE_ATTEMPT, Map.of())) {
+        Compaction compaction = Compaction
+                .of(ResourceSettings.ofTopicIfPermitted(visit.cluster(), record.topic()));
+        KeyPlacement placement = KeyPlacement.of(visit.cluster(),
+                visit.cluster().topic(record.topic(), AclOperation.WRITE), compaction, visit.clock(),
+                KEY_SEARCH_TIME);
+        String written = writeAll(visit, placement.place(List.of(record)).getFirst());
+        PlacementReport report = placement.report();
+        if (!report.warnings().isEmpty())
+            return new FullPage(MenuItem.TOPICS, "Produce",
+                    new ProduceWarning(record.topic(), written, report.warnings(), report.isWorthRepeating()));
+        return new SeeOther(Href.to("records").with("topic", record.topic()),
+                Stream.concat(Stream.of(written), report.notes().stream()).collect(Collectors.joining(". ")));
+    }
+
+    /** Returns a sentence with the offsets. */
+    private static String writeAll(Visit visit, List<ProducerRecord<byte[], byte[]>> records)
+            throws CommandException {
+        List<String> places = new ArrayList<>();
+        try (Producer<byte[], byte[]> producer = visit.cluster().producer(ONE_ATTEMPT, Map.of())) {
+            for (ProducerRecord<byte[], byte[]> each : records)
+                places.add(write(visit, producer, each));
+        } catch (CommandException e) {
+            if (places.isEmpty())
+                throw e;
+            throw new CommandException("Wrote %s, but not to all %d partitions that have the key. %s"
+                    .formatted(Wording.list(places), records.size(), e.getMessage()), e);
+        }
+        return "Wrote " + Wording.list(places);
+    }
+
+    private static String write(Visit visit, Producer<byte[], byte[]> producer,
+            ProducerRecord<byte[], byte[]> record) throws CommandException {
+        try {
             RecordMetadata written = producer.send(record).get();
             String place = "offset " + written.offset() + " of " + written.topic() + "-"
                     + written.partition();
             visit.audit("produces " + place);
-            return new SeeOther(Href.to("records").with("topic", written.topic()), "Wrote " + place);
+            return place;
         } catch (ExecutionException e) {
             visit.audit("tries to produce to " + record.topic() + ", without an acknowledgement");
             if (e.getCause() instanceof RetriableException cause)

@@ -1,5 +1,6 @@
 package io.tidemark.cli.kafka.groups;
 
+import io.tidemark.cli.groups.OffsetsCsv;
 import io.tidemark.cli.kafka.KafkaTable;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,13 @@
 package io.tidemark.cli.kafka.groups;
 
+import io.tidemark.cli.groups.OffsetsCsv;
 import io.tidemark.cli.groups.TopicSelection;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.groups.GroupOffsets;
-import io.tidemark.common.port.IoReason;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,15 +82,10 @@ final class OffsetReset {
     }
 
     private Map<TopicPartition, Long> fromFile(String group, Path file) throws CommandException {
-        try {
-            Map<TopicPartition, Long> offsets = OffsetsCsv.parse(Files.readAllLines(file), group).get(group);
-            if (offsets == null)
-                throw new CommandException(
-                        "The file of --from-file has no offsets of the group '" + group + "'");
-            return ResetScenario.nearest(log, offsets, err);
-        } catch (IOException e) {
-            throw new CommandException("Failed to read the file of --from-file: " + IoReason.of(e), e);
-        }
+        Map<TopicPartition, Long> offsets = OffsetsCsv.read(file, group).get(group);
+        if (offsets == null)
+            throw new CommandException("The file of --from-file has no offsets of the group '" + group + "'");
+        return ResetScenario.nearest(log, offsets, err);
     }
 
     private void execute(String group, List<NewOffset> offsets) throws CommandException {

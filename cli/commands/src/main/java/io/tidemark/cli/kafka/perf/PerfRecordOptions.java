@@ -2,10 +2,13 @@ package io.tidemark.cli.kafka.perf;
 
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.text.TextEncoding;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -104,12 +107,12 @@ final class PerfRecordOptions {
     }
 
     private static byte[] read(Path path) throws CommandException {
-        try {
-            if (!Files.isRegularFile(path) || Files.size(path) > MAX_BYTES)
-                throw new CommandException(path + " must be a file of at most " + MAX_BYTES + " bytes");
-            return Files.readAllBytes(path);
+        // Payloads may be binary, so only a byte-order mark makes them text.
+        try (InputStream in = TextEncoding
+                .toUtf8(new ByteArrayInputStream(TextFile.bytes(path, MAX_BYTES)))) {
+            return in.readAllBytes();
         } catch (IOException e) {
-            throw new CommandException("Failed to read " + path + ": " + e, e);
+            throw TextFile.failure(path, e);
         }
     }
 }

@@ -11,8 +11,8 @@ import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.PlanFile;
+import io.tidemark.common.admin.text.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +31,8 @@ import picocli.CommandLine.Option;
     "  kafka-reassign-partitions.sh --bootstrap-server 127.0.0.1:9092 --generate --topics-to-move-json-file topics.json --broker-list 1,2,3",
     "  kafka-reassign-partitions.sh --execute --reassignment-json-file plan.json --throttle 50000000"})
 public final class KafkaReassignPartitions extends ConsoleCommand implements OptionHints {
+    private static final int MAX_TOPICS_FILE_BYTES = 64 << 20;
+
     /** The options of which one says what to do. */
     private static final class Action {
         @Option(names = "--generate", description = "Propose new replicas for the topics of a file.")
@@ -131,7 +133,7 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     /** Reads at least one topic from a file such as {@code {"version":1,"topics":[{"topic":"orders"}]}}. */
     private static Set<String> readTopics(Path file) throws CommandException {
         Set<String> topics = new TreeSet<>();
-        try (JsonParser json = new JsonFactory().createParser(Files.newInputStream(file))) {
+        try (JsonParser json = new JsonFactory().createParser(TextFile.read(file, MAX_TOPICS_FILE_BYTES))) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.VALUE_STRING && "topic".equals(json.currentName()))
                     topics.add(json.getText());

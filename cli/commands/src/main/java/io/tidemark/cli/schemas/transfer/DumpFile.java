@@ -9,8 +9,8 @@ import io.tidemark.common.admin.registry.RestJson;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.RawJson;
+import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.text.LineReader;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -54,14 +54,14 @@ final class DumpFile {
     /** Reads a file; {@code -} is stdin. */
     static RegistryDump read(Path file) throws CommandException {
         DumpFile parsed = new DumpFile();
-        try (InputStream in = file.toString().equals("-") ? System.in : new FileInputStream(file.toFile())) {
+        try (InputStream in = TextFile.open(file)) {
             LineReader lines = new LineReader(in, MAX_LINE_BYTES);
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
                 if (!LineReader.isBlank(line))
                     parsed.add(line, "Line " + lines.lineNumber() + " of " + file);
             }
         } catch (IOException e) {
-            throw new CommandException("Failed to read the export: " + e.getMessage(), e);
+            throw TextFile.failure(file, e);
         }
         if (!parsed.isComplete)
             throw new CommandException(

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.TextFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ final class HistoryFile implements AutoCloseable {
     HistoryFile(Path path) throws IOException {
         this.path = path;
         this.name = String.valueOf(path.getFileName());
-        this.json = FACTORY.createParser(Files.newInputStream(path));
+        this.json = FACTORY.createParser(TextFile.open(path));
     }
 
     /**
@@ -106,7 +106,7 @@ final class HistoryFile implements AutoCloseable {
 
     /** A process that is killed within a write leaves a line without an end, and nothing after it. */
     private boolean isLastAndTorn(long lineStart) throws IOException {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(path))) {
+        try (InputStream in = new BufferedInputStream(TextFile.open(path))) {
             in.skipNBytes(lineStart);
             for (int each = in.read(); each >= 0; each = in.read()) {
                 if (each == '\n')

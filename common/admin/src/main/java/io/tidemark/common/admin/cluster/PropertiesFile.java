@@ -2,6 +2,7 @@ package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
@@ -10,7 +11,6 @@ import io.tidemark.common.text.PropertiesDecoder;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
@@ -18,20 +18,23 @@ import java.util.TreeMap;
 
 /** Reads a properties file of the operator, in any encoding that {@link PropertiesDecoder} detects. */
 public final class PropertiesFile {
+    private static final int MAX_BYTES = 16 << 20;
+
     private PropertiesFile() {}
 
     /** Returns the file's values by their keys. */
     public static Map<String, String> read(Path file) throws CommandException {
+        byte[] bytes = TextFile.bytes(file, MAX_BYTES);
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(
-                    PropertiesDecoder.decode(ByteBuffer.wrap(Files.readAllBytes(file)))));
+            properties.load(new StringReader(PropertiesDecoder.decode(ByteBuffer.wrap(bytes))));
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandException("'" + ConsoleText.sanitize(file.toString())
-                    + "' is not a readable properties file (" + e.getClass().getSimpleName() + ")", e);
+                    + "' is not a properties file (" + e.getMessage() + "); write a backslash as two", e);
         }
         Map<String, String> values = new TreeMap<>();
         properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
+        TextFile.requireDecoded(file, bytes, values.toString());
         return values;
     }
 

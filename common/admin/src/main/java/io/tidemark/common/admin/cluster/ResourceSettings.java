@@ -20,6 +20,15 @@ public record ResourceSettings(Map<String, String> values) {
         return new ResourceSettings(values);
     }
 
+    /** Reads those of a topic; none if that fails, since a user who may write to it may lack the right to describe them. */
+    public static ResourceSettings ofTopicIfPermitted(ClusterClient clusterClient, String topic) {
+        try {
+            return read(clusterClient, ConfigResource.Type.TOPIC, topic);
+        } catch (CommandException notPermitted) {
+            return new ResourceSettings(Map.of());
+        }
+    }
+
     public @Nullable String get(String key) {
         return values.get(key);
     }

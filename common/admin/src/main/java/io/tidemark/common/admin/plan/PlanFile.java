@@ -8,6 +8,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.PartitionJson;
+import io.tidemark.common.admin.text.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -28,7 +29,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class PlanFile {
     /** The largest file that is read. A partition takes about 100 bytes. */
-    static final long MAX_BYTES = 256L << 20;
+    private static final int MAX_BYTES = 256 << 20;
 
     private static final JsonFactory FACTORY = JsonFactory.builder().build();
     private static final int VERSION = 1;
@@ -64,15 +65,11 @@ public final class PlanFile {
     /** Reads the new replicas of each partition from a file. */
     public static Map<TopicPartition, List<Integer>> read(Path file) throws CommandException {
         try {
-            if (Files.size(file) > MAX_BYTES)
-                throw new CommandException(
-                        file + " is larger than " + MAX_BYTES + " bytes, the limit for a plan");
-            return parse(Files.readAllBytes(file));
+            return parse(TextFile.read(file, MAX_BYTES));
         } catch (JsonProcessingException e) {
             throw new CommandException(file + " is not a valid plan: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new CommandException(
-                    "Failed to read the plan " + file + " (" + e.getClass().getSimpleName() + ")", e);
+            throw TextFile.failure(file, e);
         }
     }
 
@@ -91,8 +88,8 @@ public final class PlanFile {
         return new ReassignmentPlan(moves);
     }
 
-    /** Parses a file, in any of JSON's encodings, to the new replicas of each partition, in the file's order. */
-    static Map<TopicPartition, List<Integer>> parse(byte[] text) throws IOException, CommandException {
+    /** Parses a file's text to the new replicas of each partition, in the file's order. */
+    static Map<TopicPartition, List<Integer>> parse(String text) throws IOException, CommandException {
         Map<TopicPartition, List<Integer>> replicas = new LinkedHashMap<>();
         try (JsonParser json = FACTORY.createParser(text)) {
             require(json.nextToken() == JsonToken.START_OBJECT, "it is not a JSON object");

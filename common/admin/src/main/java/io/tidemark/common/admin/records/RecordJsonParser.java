@@ -1,18 +1,16 @@
 package io.tidemark.common.admin.records;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.tidemark.common.admin.text.JsonLines;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -23,13 +21,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses a record from a JSON object with the fields of {@link RecordJson}, all of which are optional. Shorter forms
- * are accepted as well: a key or value that is not a string becomes its JSON text, and headers may be an object.
+ * are accepted as well: a key or value that is not a string becomes its JSON text, byte for byte, and headers may be
+ * an object.
  */
 public final class RecordJsonParser {
+    /** Only the parser of UTF-8 knows the byte offsets of its tokens. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
-            .disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
-            .build();
+            .disable(JsonFactory.Feature.CHARSET_DETECTION).build();
+    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
+    private final byte[] line;
     private final JsonParser json;
     private final Set<RecordPart> withSchema;
     private final Set<RecordPart> decoded = EnumSet.noneOf(RecordPart.class);
@@ -39,7 +40,8 @@ public final class RecordJsonParser {
     private @Nullable Integer partition;
     private @Nullable Long timestamp;
 
-    private RecordJsonParser(JsonParser json, Set<RecordPart> withSchema) {
+    private RecordJsonParser(byte[] line, JsonParser json, Set<RecordPart> withSchema) {
+        this.line = line;
         this.json = json;
         this.withSchema = withSchema;
     }
@@ -52,8 +54,9 @@ public final class RecordJsonParser {
     /** Parses a line of which some parts are to be encoded with a schema: these stay JSON, even if they are strings. */
     public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line, Set<RecordPart> withSchema)
             throws MalformedLine {
-        try (JsonParser json = FACTORY.createParser(line)) {
-            RecordJsonParser parsed = new RecordJsonParser(json, withSchema);
+        byte[] text = withoutMark(line);
+        try (JsonParser json = FACTORY.createParser(text)) {
+            RecordJsonParser parsed = new RecordJsonParser(text, json, withSchema);
             parsed.readObject();
             return new ProducerRecord<>(topic, parsed.partition, parsed.timestamp,
                     parsed.orJsonNull(RecordPart.KEY, parsed.key),
@@ -67,6 +70,13 @@ public final class RecordJsonParser {
         } catch (IOException | IllegalArgumentException e) {
             throw new MalformedLine("is not a valid record: " + e.getMessage());
         }
+    }
+
+    /** Files that were concatenated have their byte-order marks at the start of later lines. */
+    private static byte[] withoutMark(byte[] line) {
+        int mark = BYTE_ORDER_MARK.length;
+        return line.length >= mark && Arrays.equals(line, 0, mark, BYTE_ORDER_MARK, 0, mark)
+                ? Arrays.copyOfRange(line, mark, line.length) : line;
     }
 
     private void readObject() throws IOException, MalformedLine {
@@ -91,9 +101,9 @@ public final class RecordJsonParser {
             case "value", "value" + JsonLines.BASE64 -> value = part(RecordPart.VALUE, name);
             case "keySchemaId" -> readSchemaId(RecordPart.KEY, "--key-schema");
             case "valueSchemaId" -> readSchemaId(RecordPart.VALUE, "--schema");
-            case "partition" ->
-                partition = token == JsonToken.VALUE_NULL ? null : (Integer) json.getIntValue();
-            case "timestamp" -> timestamp = token == JsonToken.VALUE_NULL ? null : (Long) json.getLongValue();
+            case "partition" -> partition = isNumber(name, "") ? (Integer) json.getIntValue() : null;
+            case "timestamp" ->
+                timestamp = isNumber(name, " of milliseconds since 1970") ? (Long) json.getLongValue() : null;
             case "headers" -> readHeaders(token);
             case "offset" -> json.skipChildren(); // Ignored, since the log assigns a new offset.
             default -> throw new MalformedLine("has a field '" + name
@@ -101,9 +111,17 @@ public final class RecordJsonParser {
         }
     }
 
+    /** Returns false for null, and refuses what is neither null nor a number. */
+    private boolean isNumber(String name, String unit) throws MalformedLine {
+        JsonToken token = json.currentToken();
+        if (token != JsonToken.VALUE_NULL && !token.isNumeric())
+            throw new MalformedLine("has a " + name + " that is not a number" + unit);
+        return token.isNumeric();
+    }
+
     private byte @Nullable [] part(RecordPart part, String name) throws IOException, MalformedLine {
         if (!withSchema.contains(part) || json.currentToken() == JsonToken.VALUE_NULL)
-            return bytes(name);
+            return bytes(name.endsWith(JsonLines.BASE64));
         if (name.endsWith(JsonLines.BASE64))
             throw new MalformedLine(
                     "has " + name + ", but a schema needs JSON, as 'consume --decode' prints it");
@@ -137,7 +155,7 @@ public final class RecordJsonParser {
                 while (json.nextToken() != JsonToken.END_OBJECT) {
                     String name = json.currentName();
                     json.nextToken();
-                    headers.add(new RecordHeader(name, bytes(name)));
+                    headers.add(new RecordHeader(name, bytes(false)));
                 }
             }
             case START_ARRAY -> {
@@ -157,7 +175,7 @@ public final class RecordJsonParser {
             if ("name".equals(field))
                 name = json.getText();
             else if (field != null && field.startsWith("value"))
-                content = bytes(field);
+                content = bytes(field.endsWith(JsonLines.BASE64));
             else
                 throw new MalformedLine("has a header with fields other than name and value");
         }
@@ -166,21 +184,28 @@ public final class RecordJsonParser {
         return new RecordHeader(name, content);
     }
 
-    private byte @Nullable [] bytes(String name) throws IOException {
+    private byte @Nullable [] bytes(boolean isBase64) throws IOException, MalformedLine {
         JsonToken token = json.currentToken();
         if (token == JsonToken.VALUE_NULL)
             return null;
         if (token != JsonToken.VALUE_STRING)
             return jsonText();
-        return name.endsWith(JsonLines.BASE64) ? json.getBinaryValue()
-                : json.getText().getBytes(StandardCharsets.UTF_8);
+        return isBase64 ? json.getBinaryValue() : utf8(json.getText());
     }
 
+    /** {@link String#getBytes} would replace half of a surrogate pair by a question mark. */
+    private static byte[] utf8(String text) throws MalformedLine {
+        if (text.codePoints().anyMatch(each -> Character.getType(each) == Character.SURROGATE))
+            throw new MalformedLine("has a string with half of a surrogate pair, which UTF-8 cannot hold; "
+                    + "write bytes that are not text as keyBase64 or valueBase64");
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Cuts the current value out of the line: generating it again would change escapes, numbers and white space. */
     private byte[] jsonText() throws IOException {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        try (JsonGenerator copy = FACTORY.createGenerator(text)) {
-            copy.copyCurrentStructureExact(json);
-        }
-        return text.toByteArray();
+        int from = (int) json.currentTokenLocation().getByteOffset();
+        json.skipChildren();
+        json.finishToken();
+        return Arrays.copyOfRange(line, from, (int) json.currentLocation().getByteOffset());
     }
 }

@@ -28,6 +28,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** A search on all leaders of a topic at once. It follows changes of leaders. */
 public final class TopicSearch {
@@ -127,7 +128,8 @@ public final class TopicSearch {
             case NotAnswered silence -> ScanResponse.newBuilder()
                     .setDelay("broker " + leader.id() + " leads it, but " + silence.detail()).build();
             default -> throw new CommandException("Broker " + leader.id()
-                    + " cannot search: it is not Tidemark, or an earlier release; use 'tidemark consume'");
+                    + " cannot search: it is not Tidemark, or an earlier release; use 'tidemark consume'",
+                    new UnsupportedVersionException("no scan in NodeStatus"));
         };
         response.getRangesList().forEach(each -> partition(each.getPartition()).onScanned(each));
         if (response.getRangesCount() == 0)
@@ -148,6 +150,11 @@ public final class TopicSearch {
 
     private int count(Predicate<PartitionSearch> condition) {
         return (int) partitions.values().stream().filter(condition).count();
+    }
+
+    /** Stops searching a partition, which the cursor then leaves out. */
+    void drop(int partition) {
+        partitions.remove(partition);
     }
 
     public SearchCursor cursor() {

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.registry;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.records.MalformedLine;
 import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaIdFormat;
@@ -43,7 +44,7 @@ public final class PayloadEncoder {
     public byte[] encode(RecordPart part, byte[] json, int maxChars) throws MalformedLine {
         if (!TextEncoding.isUtf8(json))
             throw new MalformedLine(
-                    "is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
+                    "is not in UTF-8; " + TextFile.CONVERT);
         try {
             byte[] payload = schema.fromJson(new String(json, StandardCharsets.UTF_8), message, maxChars);
             return ByteBuffer.allocate(SchemaIdFormat.ID_PREFIX_BYTES + payload.length)

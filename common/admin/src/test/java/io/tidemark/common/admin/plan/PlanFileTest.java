@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.admin.CommandException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +49,7 @@ class PlanFileTest {
         "{'partitions':[{'topic':'a','partition':0,'replicas':[]}]} | a-0 has no replicas",
         "{'partitions':[{'topic':'a','partition':0,'replicas':[1],'log_dirs':['/data']}]} | choose directories"})
     void whatIsNoPlanIsNamed(String json, String why) {
-        assertThatThrownBy(() -> PlanFile.parse(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> PlanFile.parse(json.replace('\'', '"')))
                 .isInstanceOf(CommandException.class).hasMessageContaining(why);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.common.admin.text.JsonLines;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordJsonTest {
     private static final byte[] NO_TEXT = {(byte) 0xff, 0};
@@ -63,10 +65,41 @@ class RecordJsonTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"{\"text\":\"shipped \uD83D\uDE80\",\"\uD83D\uDE80\":1}",
+        "[\"\\u00e4\\/\\ud83d\\ude80\\ud83d\"]", "{ \"a\" : 1,\t\"a\": [ ] }", "1e3", "-0", "-0.0", "1.10E+400",
+        "0.00000001", "123456789012345678901234567890", "true", "[]"})
+    void jsonKeepsItsBytesOnTheWayInAndOut(String json) throws Exception {
+        byte[] typed = json.getBytes(StandardCharsets.UTF_8);
+        for (String line : List.of("{\"key\":%1$s,\"headers\":{\"h\":%1$s},\"value\":%1$s}",
+                "\uFEFF { \"value\" : %1$s , \"headers\": [{\"value\": %1$s ,\"name\":\"h\"}], \"key\": %1$s } ")) {
+            ProducerRecord<byte[], byte[]> read = parse(line.formatted(json));
+            assertThat(List.of(read.key(), read.value(), read.headers().lastHeader("h").value()))
+                    .containsExactly(typed, typed, typed);
+        }
+        assertThat(parse(written(null, typed)).value()).isEqualTo(typed);
+    }
+
+    @Test
+    void aStringForASchemaKeepsItsQuotesAndEscapes() throws MalformedLine {
+        byte[] line = "{\"value\": \"a\\\"\\u00e4\" }".getBytes(StandardCharsets.UTF_8);
+        assertThat(RecordJsonParser.parse("t", line, Set.of(RecordPart.VALUE)).value())
+                .asString(StandardCharsets.UTF_8).isEqualTo("\"a\\\"\\u00e4\"");
+    }
+
+    @Test
+    void theNameOfAHeaderDoesNotChangeItsValue() throws MalformedLine {
+        assertThat(parse("{\"headers\":{\"sigBase64\":\"YQ==\"}}").headers().lastHeader("sigBase64").value())
+                .asString(StandardCharsets.UTF_8).isEqualTo("YQ==");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\0', value = {"{\"vaule\":1} | has a field 'vaule'",
         "[1] | begins a JSON array", "{\"key\": | ends within its JSON object",
         "{} {} | has trailing content after its JSON object",
-        "{\"partition\":\"a\"} | is not valid JSON", "{\"partition\":-1} | is not a valid record",
+        "{\"partition\":\"a\"} | has a partition that is not a number",
+        "{\"timestamp\":\"2026-01-01\"} | has a timestamp that is not a number of milliseconds",
+        "{\"key\":\"\\ud83d\"} | has a string with half of a surrogate pair",
+        "{\"value\":{\"a\":tru}} | is not valid JSON", "{\"partition\":-1} | is not a valid record",
         "{\"headers\":3} | has headers that are neither",
         "{\"headers\":[{\"value\":\"x\"}]} | has a header without a name",
         "{\"headers\":[1]} | has a header"})

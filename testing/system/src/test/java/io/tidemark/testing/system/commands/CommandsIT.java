@@ -108,6 +108,33 @@ class CommandsIT {
                 .isEqualTo("ann\t3 Äpfel\nbob\t1 pear\ncleo\t2\n");
     }
 
+    @Test
+    void aWholeFileIsOneRecordWithTheGivenKey() throws Exception {
+        InProcessCommand.run(cluster, "topics", "create", "whole", "--partitions", "1");
+        Path file = Files.write(temporary.resolve("binary"), new byte[] {-1, -2, '\r', '\n', 0});
+        assertThat(run("", "produce", "whole", "--key", "logo", "--whole-file", file.toString()))
+                .isEqualTo(new Result(0, "", "1 record acknowledged\n"));
+        assertThat(runOk("", "consume", "whole", "--until-end", "--json")).hasLineCount(1)
+                .contains("\"key\":\"logo\",\"valueBase64\":\"//4NCgA=\"");
+    }
+
+    @Test
+    void moreTombstonesThanOneSearchTakesReachTheirKeys() throws Exception {
+        InProcessCommand.run(cluster, "topics", "create", "table", "--partitions", "3", "--config",
+                "cleanup.policy=compact");
+        String keys = numbers(120_000);
+        Path values = Files.writeString(temporary.resolve("values"), keys.replace("\n", ":v\n"));
+        InProcessCommand.run(cluster, "produce", "table", "--key-separator=:", "--partition=2", values.toString());
+        String tombstones = keys.replaceAll("\\d+", "{\"key\":$0}");
+
+        assertThat(run("{\"key\":0}", "produce", "table", "--json", "--search-time", "1ms"))
+                .returns(1, Result::exitCode).extracting(Result::err).asString().contains("may not be deleted");
+        assertThat(run(tombstones, "produce", "table", "--json")).isEqualTo(new Result(0, "", """
+                Sent 120,000 tombstones (the first for '1') to where the key had a value: partition 2
+                120,000 records acknowledged
+                """));
+    }
+
     private static String withoutOffsets(String json) {
         return json.replaceAll("\"offset\":\\d+,", "");
     }

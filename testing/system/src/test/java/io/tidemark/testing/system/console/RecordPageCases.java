@@ -44,6 +44,30 @@ class RecordPageCases extends PageCases {
     }
 
     @Test
+    void aRecordReachesItsKeyWhereverThatIs() throws Exception {
+        cluster.createTopic("table", 4);
+        cluster.run(ConsoleCluster.ADMIN, "topics", "alter", "table", "--config", "cleanup.policy=compact");
+        try (Producer<String, String> producer = new KafkaProducer<>(cluster.settings(ConsoleCluster.ADMIN),
+                new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("table", 0, "anna", "another key")).get();
+            for (int partition : List.of(1, 2))
+                producer.send(new ProducerRecord<>("table", partition, "ann", "old")).get();
+        }
+        browser.open("produce?topic=table").fill("Key", "ann").fill("Value", "new").click("Send")
+                .await("Wrote offset 1 of table-1 and offset 1 of table-2")
+                .click("Produce").fill("Key", "ann").fill("Format of the value", "Null").click("Send")
+                .await("Wrote offset 2 of table-1 and offset 2 of table-2")
+                .click("Produce").fill("Key", HOSTILE).fill("Format of the value", "Null").click("Send")
+                .await("Nothing was deleted");
+
+        cluster.addUser("willi");
+        cluster.grant("willi", AclOperation.WRITE, ResourceType.TOPIC, "table");
+        browser.logIn("willi").open("produce?topic=table").reloadUntil("Format of the value")
+                .fill("Key", "anna").fill("Format of the value", "Null").click("Send")
+                .await("The key may not be deleted", "User:willi may not Read topic table");
+    }
+
+    @Test
     void pagesFromEitherEndHaveEachRecordOnceInTheOrderOfTime() throws Exception {
         cluster.createTopic("paged", 3);
         long startMs = SystemClock.INSTANCE.wallMs();

@@ -1,0 +1,127 @@
+package io.tidemark.cli.produce;
+
+import io.tidemark.cli.Progress;
+import io.tidemark.cli.produce.RecordSender.Failure;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.records.MalformedLine;
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.text.LineTooLong;
+import io.tidemark.common.text.TextEncoding;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the lines of one {@link ProduceCommand}, and says what became of them. Owned by the command's thread. */
+final class ProduceRun {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Converts a line to a record; to null if the line is skipped. */
+    interface LineConverter {
+        @Nullable
+        ProducerRecord<byte[], byte[]> record(byte[] line) throws MalformedLine;
+    }
+
+    private final InputLines lines;
+    private final RecordSender sender;
+    private final PlacingSender placing;
+    private final TimestampCheck timestamps;
+    private final PrintWriter err;
+    private boolean hasWarnedOfEncoding;
+
+    ProduceRun(InputLines lines, RecordSender sender, PlacingSender placing, TimestampCheck timestamps,
+            PrintWriter err) {
+        this.lines = lines;
+        this.sender = sender;
+        this.placing = placing;
+        this.timestamps = timestamps;
+        this.err = err;
+    }
+
+    /** Returns the exit code. */
+    int run(ClusterClient clusterClient, LineConverter converter) throws CommandException {
+        String problem = sendAll(converter);
+        placing.release();
+        sender.finish();
+        return sender.isStopped() ? 1 : conclude(clusterClient, problem);
+    }
+
+    /** Sends records until the input ends or a record fails; returns the problem if the input has one, else null. */
+    private @Nullable String sendAll(LineConverter converter) throws CommandException {
+        try (lines;
+                ReadingProgress progress = new ReadingProgress(lines, sender,
+                        new Progress(err, SystemClock.INSTANCE), SystemClock.INSTANCE)) {
+            for (byte[] text = lines.next(); text != null && sender.isAccepting(); text = lines.next()) {
+                ProducerRecord<byte[], byte[]> record = converter.record(text);
+                warnUnlessUtf8(text);
+                progress.onLine();
+                if (record != null) {
+                    timestamps.check(record.timestamp())
+                            .ifPresent(warning -> err.println("Warning: " + currentLine() + " " + warning));
+                    placing.send(lines.lineNumber(), record);
+                }
+                placing.releaseBeforeWaiting(lines);
+            }
+            return null;
+        } catch (MalformedLine e) {
+            return currentLine() + " " + e.getMessage();
+        } catch (LineTooLong e) {
+            return currentLine() + " has more than " + lines.maxLineBytes() + " bytes";
+        } catch (IOException e) {
+            return lines.current() + " cannot be read: " + e.getMessage();
+        }
+    }
+
+    private String currentLine() {
+        return lines.describe(lines.lineNumber());
+    }
+
+    /**
+     * Warns once about a line that is not UTF-8. It is written unchanged, but most consumers will decode it as UTF-8.
+     */
+    private void warnUnlessUtf8(byte[] text) {
+        if (hasWarnedOfEncoding || lines.isWhole() || TextEncoding.isUtf8(text))
+            return;
+        hasWarnedOfEncoding = true;
+        err.println(currentLine() + " is not in UTF-8 and is written byte for byte; " + TextFile.CONVERT);
+    }
+
+    private int conclude(ClusterClient clusterClient, @Nullable String problem) throws CommandException {
+        placing.printWarnings();
+        timestamps.summary().ifPresent(total -> err.println("Warning: " + total));
+        Failure failure = sender.failure();
+        if (failure != null)
+            throw new CommandException(lines.describe(failure.line()) + " was not written: "
+                    + reason(clusterClient, failure.cause()) + "; " + acknowledged(), failure.cause());
+        placing.report().notes().forEach(err::println);
+        if (problem != null)
+            throw new CommandException(problem + "; " + acknowledged());
+        if (placing.report().isWorthRepeating())
+            throw new CommandException(acknowledged() + ", but not all keys are known to be deleted: send the "
+                    + "tombstones again when all partitions are available, or with a longer --search-time");
+        err.println(acknowledged());
+        return 0;
+    }
+
+    private static String reason(ClusterClient clusterClient, Exception cause) {
+        return cause instanceof RecordTooLargeException
+                ? "it is larger than the topic's max.message.bytes"
+                : String.valueOf(clusterClient.failure(cause).getMessage());
+    }
+
+    /** Ends the run early. A shutdown hook calls this, on its own thread. */
+    void stop() {
+        sender.stop(STOP_TIMEOUT);
+        placing.printWarnings();
+        err.println(acknowledged());
+    }
+
+    private String acknowledged() {
+        return ConsoleText.count(sender.acknowledged(), "record") + " acknowledged";
+    }
+}

@@ -1,0 +1,149 @@
+package io.tidemark.common.admin.records;
+
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.ResourceSettings;
+import io.tidemark.common.admin.records.PlacementReport.Outcome;
+import io.tidemark.common.port.Clock;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the partitions for the records of a compacted topic. Compaction works within a partition, so a record replaces
+ * or deletes its key only where the key is. The key's hash does not tell where that is: clients hash differently, and
+ * adding partitions moves the hash but not the records. So this class searches for the keys.
+ *
+ * <ul>
+ * <li>A record goes to each partition in which its key has a value.
+ * <li>If there is none, it goes to the partition of the key's newest tombstone, or else by the hash.
+ * <li>A record that names its partition goes only there.
+ * </ul>
+ *
+ * <p>Owned by one thread, which it blocks.
+ */
+public final class KeyPlacement {
+    /** The most records for one call of {@link #place}. With more keys, the leaders' filter would pass too many others. */
+    public static final int MAX_RECORDS = 50_000;
+
+    /** Whether a topic is compacted. A user who may write to a topic may lack the right to describe its configs. */
+    public enum Compaction {
+        ON, OFF, UNKNOWN;
+
+        public static Compaction of(ResourceSettings topic) {
+            String policy = topic.get(TopicConfig.CLEANUP_POLICY_CONFIG);
+            return policy == null ? UNKNOWN : policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT) ? ON : OFF;
+        }
+    }
+
+    private final int partitions;
+    private final Compaction compaction;
+    private final KeyLocations.Source source;
+    private final PlacementReport report = new PlacementReport();
+
+    KeyPlacement(int partitions, Compaction compaction, KeyLocations.Source source) {
+        this.partitions = partitions;
+        this.compaction = compaction;
+        this.source = source;
+    }
+
+    /** Creates the placement for a topic; {@link SearchAllowance} says how {@code searchTime} applies. */
+    public static KeyPlacement of(ClusterClient cluster, TopicDescription topic, Compaction compaction,
+            Clock clock, Duration searchTime) {
+        SearchAllowance allowance = new SearchAllowance(clock, searchTime);
+        return new KeyPlacement(topic.partitions().size(), compaction, keys -> {
+            allowance.begin();
+            if (!allowance.charge())
+                return new KeyLocations(KeyLocations.nowhere(keys), KeySearch.OUT_OF_TIME);
+            KeyLocations locations = new KeySearch(cluster, topic, keys, allowance::charge).run();
+            allowance.charge();
+            return locations;
+        });
+    }
+
+    /** Whether placing a record takes a search. A tombstone that names its partition is checked. */
+    public boolean needsSearch(ProducerRecord<byte[], byte[]> record) {
+        if (record.key() == null || partitions == 1)
+            return false;
+        return record.value() == null ? compaction != Compaction.OFF
+                : compaction == Compaction.ON && record.partition() == null;
+    }
+
+    /**
+     * Places records with at most one search. The records of earlier calls must have been acknowledged, so that it finds
+     * them.
+     *
+     * @return for each record, in the same order, the records to send instead
+     */
+    public List<List<ProducerRecord<byte[], byte[]>>> place(List<ProducerRecord<byte[], byte[]>> records) {
+        if (records.size() > MAX_RECORDS)
+            throw new IllegalArgumentException("more than " + MAX_RECORDS + " records");
+        Set<ByteBuffer> keys = records.stream().filter(this::needsSearch)
+                .map(each -> ByteBuffer.wrap(each.key())).collect(Collectors.toSet());
+        KeyLocations locations = keys.isEmpty() ? new KeyLocations(Map.of(), null) : source.find(keys);
+        List<List<ProducerRecord<byte[], byte[]>>> placed = new ArrayList<>();
+        records.forEach(each -> placed.add(place(each, locations)));
+        return placed;
+    }
+
+    private List<ProducerRecord<byte[], byte[]>> place(ProducerRecord<byte[], byte[]> record,
+            KeyLocations locations) {
+        KeyPartitions key = record.key() == null ? null
+                : locations.byKey().get(ByteBuffer.wrap(record.key()));
+        if (key == null)
+            return List.of(record);
+        boolean isSought = needsSearch(record);
+        List<Integer> targets = record.partition() != null ? List.of(record.partition())
+                : isSought ? targets(record, key, locations.doubt() != null) : List.of(byHash(record));
+        if (isSought)
+            note(record, key.withValue(), targets, locations.doubt());
+        targets.forEach(each -> key.onWritten(each, record.value() == null));
+        return targets.stream().map(each -> new ProducerRecord<>(record.topic(), each, record.timestamp(),
+                record.key(), record.value(), record.headers())).toList();
+    }
+
+    private List<Integer> targets(ProducerRecord<byte[], byte[]> record, KeyPartitions key,
+            boolean isInDoubt) {
+        SortedSet<Integer> targets = new TreeSet<>(key.withValue());
+        // Of the partitions that the search has not covered, that of the hash is the most likely to have the key.
+        if (isInDoubt && record.value() == null)
+            targets.add(byHash(record));
+        return targets.isEmpty() ? List.of(key.newest().orElse(byHash(record))) : List.copyOf(targets);
+    }
+
+    /** The partition that Kafka's Java producer chooses. */
+    private int byHash(ProducerRecord<byte[], byte[]> record) {
+        return Utils.toPositive(Utils.murmur2(record.key())) % partitions;
+    }
+
+    private void note(ProducerRecord<byte[], byte[]> record, List<Integer> withValue, List<Integer> targets,
+            KeyLocations.@Nullable Doubt doubt) {
+        List<Integer> missed = withValue.stream().filter(each -> !targets.contains(each)).toList();
+        boolean isTombstone = record.value() == null;
+        if (!missed.isEmpty())
+            report.add(Outcome.MISSED, record.key(), missed);
+        else if (doubt != null)
+            report.add(record, doubt);
+        else if (isTombstone)
+            report.add(withValue.isEmpty() ? Outcome.ABSENT : Outcome.DELETED, record.key(), targets);
+        else if (targets.size() > 1)
+            report.add(Outcome.REPEATED, record.key(), targets);
+        else if (targets.getFirst() != byHash(record))
+            report.add(Outcome.MOVED, record.key(), targets);
+    }
+
+    /** What has happened to the records so far, provided that they were acknowledged. */
+    public PlacementReport report() {
+        return report;
+    }
+}

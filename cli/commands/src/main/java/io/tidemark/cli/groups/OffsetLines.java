@@ -61,7 +61,8 @@ final class OffsetLines {
         for (Map.Entry<TopicPartition, Long> each : offsets.entrySet()) {
             if (each.getKey().partition() < 0 || each.getValue() < 0)
                 throw new CommandException(ConsoleText.sanitize(
-                        file + " has a negative number for " + each.getKey() + "; correct or remove its line"));
+                        file + " has a negative number for " + each.getKey()
+                                + "; correct or remove its line"));
         }
         return offsets;
     }

@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,11 @@ public final class OffsetsCsv {
     private record CsvColumns(int group, int topic, int partition, int offset, int count) {
         static final CsvColumns OF_ONE_GROUP = new CsvColumns(NONE, 0, 1, 2, 3);
         static final CsvColumns OF_SEVERAL_GROUPS = new CsvColumns(0, 1, 2, 3, 4);
+
+        boolean fit(List<String> cells) {
+            return cells.size() <= count
+                    && IntStream.of(group, topic, partition, offset).allMatch(each -> each < cells.size());
+        }
 
         static Optional<CsvColumns> ofHeader(List<String> cells) {
             List<String> names = cells.stream()
@@ -125,17 +132,20 @@ public final class OffsetsCsv {
         if (header != null && CsvColumns.ofHeader(cells).filter(header::equals).isPresent())
             return;
         CsvColumns columns = header == null ? columnsWithoutHeader(cells) : header;
-        if (cells.size() > columns.count()
-                || cells.size() <= Math.max(Math.max(columns.group(), columns.topic()),
-                        Math.max(columns.partition(), columns.offset()))
-                || cells.get(columns.topic()).isEmpty())
+        if (!columns.fit(cells))
             throw refusal(header == null ? "is not '[GROUP,]TOPIC,PARTITION,OFFSET'"
                     : "does not have the columns of the header");
-        TopicPartition partition = new TopicPartition(cells.get(columns.topic()),
+        String topic = cells.get(columns.topic());
+        if (!Topic.isValid(topic))
+            throw refusal("has '%s', which cannot be the name of a topic"
+                    .formatted(Printable.of(topic, MAX_QUOTED_CHARS)));
+        TopicPartition partition = new TopicPartition(topic,
                 (int) wholeNumber("partition", cells.get(columns.partition()), Integer.MAX_VALUE));
         long offset = wholeNumber("offset", cells.get(columns.offset()), Long.MAX_VALUE);
-        Long earlier = offsets.computeIfAbsent(columns.group() == NONE ? defaultGroup : cells.get(columns.group()),
-                _ -> new HashMap<>()).put(partition, offset);
+        Long earlier = offsets
+                .computeIfAbsent(columns.group() == NONE ? defaultGroup : cells.get(columns.group()),
+                        _ -> new HashMap<>())
+                .put(partition, offset);
         if (earlier != null && earlier != offset)
             throw refusal("has a second offset for its partition");
     }

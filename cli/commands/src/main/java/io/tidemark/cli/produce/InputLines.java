@@ -70,7 +70,8 @@ final class InputLines implements Closeable {
             try {
                 TextFile.requireReadable(file);
             } catch (IOException e) {
-                throw new CommandException(TextFile.failure(file, e).getMessage() + "; nothing was written", e);
+                throw new CommandException(TextFile.failure(file, e).getMessage() + "; nothing was written",
+                        e);
             }
         }
         if (files.indexOf(STDIN) != files.lastIndexOf(STDIN))

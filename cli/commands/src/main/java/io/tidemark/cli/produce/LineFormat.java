@@ -23,7 +23,8 @@ sealed interface LineFormat {
     record Value(@Nullable String key) implements LineFormat {
         @Override
         public ProducerRecord<byte[], byte[]> record(String topic, @Nullable Integer partition, byte[] line) {
-            return new ProducerRecord<>(topic, partition, key == null ? null : key.getBytes(StandardCharsets.UTF_8), line);
+            return new ProducerRecord<>(topic, partition,
+                    key == null ? null : key.getBytes(StandardCharsets.UTF_8), line);
         }
     }
 

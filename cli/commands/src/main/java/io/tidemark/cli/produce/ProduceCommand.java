@@ -119,9 +119,11 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
         }
     }
 
-    private @Nullable ProducerRecord<byte[], byte[]> withHeaders(@Nullable ProducerRecord<byte[], byte[]> record) {
+    private @Nullable ProducerRecord<byte[], byte[]> withHeaders(
+            @Nullable ProducerRecord<byte[], byte[]> record) {
         if (record != null)
-            headers.forEach((name, value) -> record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
+            headers.forEach(
+                    (name, value) -> record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
         return record;
     }
 
@@ -149,8 +151,9 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
         if (json && keySeparator != null)
             throw usageError("--key-separator cannot be used with --json, where the key is a field");
         if ((key != null || isWholeFile) && (json || keySeparator != null))
-            throw usageError("%s cannot be used with %s, where each line has its own key".formatted(
-                    isWholeFile ? "--whole-file" : "--key", json ? "--json" : "--key-separator"));
+            throw usageError(
+                    "%s cannot be used with %s, which takes a key and a value from each line".formatted(
+                            isWholeFile ? "--whole-file" : "--key", json ? "--json" : "--key-separator"));
         if (partition != null && partition < 0)
             throw usageError("--partition must be at least 0");
         if (keySeparator == null)

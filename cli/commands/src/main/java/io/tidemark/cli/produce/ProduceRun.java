@@ -102,7 +102,8 @@ final class ProduceRun {
         if (problem != null)
             throw new CommandException(problem + "; " + acknowledged());
         if (placing.report().isWorthRepeating())
-            throw new CommandException(acknowledged() + ", but not all keys are known to be deleted: send the "
+            throw new CommandException(acknowledged()
+                    + ", but not all keys are known to be deleted: send the "
                     + "tombstones again when all partitions are available, or with a longer --search-time");
         err.println(acknowledged());
         return 0;

@@ -52,20 +52,25 @@ final class TimestampCheck {
             requireMilliseconds(timestamp);
         if (clock.wallMs() - timestamp <= retentionMs || ++expired > 1)
             return Optional.empty();
-        return Optional.of("has a timestamp of %s, which is older than %s retention of %s: it may be deleted at once. "
-                .formatted(Instant.ofEpochMilli(timestamp), isRetentionKnown ? "the topic's" : "the default",
-                        Wording.duration(retentionMs))
-                + "Raise retention.ms, or leave the timestamp out");
+        return Optional.of(
+                "has a timestamp of %s, which is older than %s retention of %s: it may be deleted at once. "
+                        .formatted(Instant.ofEpochMilli(timestamp),
+                                isRetentionKnown ? "the topic's" : "the default",
+                                Wording.duration(retentionMs))
+                        + "Raise retention.ms, or leave the timestamp out");
     }
 
     private static void requireMilliseconds(long timestamp) throws MalformedLine {
         if (timestamp >= MIN_SECONDS && timestamp < MAX_SECONDS)
-            throw new MalformedLine(("has the timestamp %d, which seems to be in seconds: as milliseconds it is %s. "
-                    + "Write %d for %s, or add --any-timestamp").formatted(timestamp,
-                            Instant.ofEpochMilli(timestamp), timestamp * 1_000, Instant.ofEpochSecond(timestamp)));
+            throw new MalformedLine(
+                    ("has the timestamp %d, which seems to be in seconds: as milliseconds it is %s. "
+                            + "Write %d for %s, or add --any-timestamp").formatted(timestamp,
+                                    Instant.ofEpochMilli(timestamp), timestamp * 1_000,
+                                    Instant.ofEpochSecond(timestamp)));
         if (timestamp >= MAX_MILLISECONDS)
-            throw new MalformedLine("has the timestamp " + timestamp + ", which seems to be in microseconds or "
-                    + "nanoseconds. Write it in milliseconds, or add --any-timestamp");
+            throw new MalformedLine(
+                    "has the timestamp " + timestamp + ", which seems to be in microseconds or "
+                            + "nanoseconds. Write it in milliseconds, or add --any-timestamp");
     }
 
     /** Returns a sentence with the total, if the warning was about only the first of several records. */

@@ -78,14 +78,16 @@ class OffsetLinesTest {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE,
                 StandardCharsets.UTF_16BE)) {
             for (String saved : List.of(text, "\uFEFF" + text.replace("\n", "\r\n")))
-                assertThat(OffsetLines.read(Files.writeString(folder.resolve("saved"), saved, charset), "billing"))
+                assertThat(OffsetLines.read(Files.writeString(folder.resolve("saved"), saved, charset),
+                        "billing"))
                         .isEqualTo(Map.of(new TopicPartition("a", 0), 1234L, new TopicPartition("b", 1), 7L));
         }
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"a,0,1.23E+11 | has the offset '1.23E+11'",
-        "a;0;1.000 | has the offset '1.000'", "a,0,1.5 | has the offset '1.5'",
+        "a;0;1.000 | has the offset '1.000'", "a b,0,1 | cannot be the name of a topic",
+        "a,0,1.5 | has the offset '1.5'",
         "b,1,7/a,0,1,234 | Line 2 of the file seems to have a separator within its offset",
         "topic,partition,offset/a,0,1,234 | Line 2 of the file does not have the columns",
         "a,0,1/a,0,2 | Line 2 of the file has a second offset", "a,0,-1 | negative number for a-0",

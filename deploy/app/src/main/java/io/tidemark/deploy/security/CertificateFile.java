@@ -16,7 +16,7 @@ import java.util.List;
  * @param hosts the host names and addresses in the certificate
  */
 record CertificateFile(Path path, KeyAndCertificate identity, List<String> hosts) {
-    static CertificateFile read(Path path) throws CommandException, IOException {
+    static CertificateFile read(Path path) throws CommandException {
         KeyAndCertificate identity = KeyAndCertificate.read(path);
         try {
             Collection<List<?>> names = identity.certificate().getSubjectAlternativeNames();

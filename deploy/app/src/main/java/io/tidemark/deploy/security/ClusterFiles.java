@@ -132,7 +132,7 @@ public final class ClusterFiles {
         return entries;
     }
 
-    private CertificateAuthority authority(List<Path> existing) throws CommandException, IOException {
+    private CertificateAuthority authority(List<Path> existing) throws CommandException {
         Path file = directory.resolve(AUTHORITY_KEY);
         if (Files.exists(file))
             return new CertificateAuthority(KeyAndCertificate.read(file),
@@ -145,7 +145,7 @@ public final class ClusterFiles {
 
     /** Requires that a certificate that exists is for this node, and of this authority. */
     private void checkCertificate(PlannedNode node, CertificateAuthority authority)
-            throws CommandException, IOException {
+            throws CommandException {
         Path file = directory.resolve(name(node, NODE_KEY));
         if (!Files.exists(file))
             return;

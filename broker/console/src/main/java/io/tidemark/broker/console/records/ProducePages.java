@@ -156,7 +156,8 @@ public final class ProducePages {
         PlacementReport report = placement.report();
         if (!report.warnings().isEmpty())
             return new FullPage(MenuItem.TOPICS, "Produce",
-                    new ProduceWarning(record.topic(), written, report.warnings(), report.isWorthRepeating()));
+                    new ProduceWarning(record.topic(), written, report.warnings(),
+                            report.isWorthRepeating()));
         return new SeeOther(Href.to("records").with("topic", record.topic()),
                 Stream.concat(Stream.of(written), report.notes().stream()).collect(Collectors.joining(". ")));
     }

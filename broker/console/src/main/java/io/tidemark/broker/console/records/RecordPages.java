@@ -82,7 +82,8 @@ public final class RecordPages {
         // The producer of the original may have another partitioner.
         Integer partition = chosen == null && target.equals(original.topic())
                 ? Integer.valueOf(original.partition()) : chosen;
-        return ProducePages.send(visit, new ProducerRecord<>(target, partition, original.key(), original.value(),
-                original.headers()));
+        return ProducePages.send(visit,
+                new ProducerRecord<>(target, partition, original.key(), original.value(),
+                        original.headers()));
     }
 }

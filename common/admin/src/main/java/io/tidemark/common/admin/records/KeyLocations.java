@@ -23,8 +23,12 @@ record KeyLocations(Map<ByteBuffer, KeyPartitions> byKey, @Nullable Doubt doubt)
 
     /** Finds keys in one topic. */
     interface Source {
-        /** Searches, and reports a failure as a doubt. */
-        KeyLocations find(Set<ByteBuffer> keys);
+        /**
+         * Searches, and reports a failure as a doubt.
+         *
+         * @param ignorable how many of the topic's records are known not to matter; if it has no others, nothing is read
+         */
+        KeyLocations find(Set<ByteBuffer> keys, long ignorable);
     }
 
     /** Returns a result in which none of the keys was found yet. */

@@ -50,6 +50,7 @@ public final class KeyPlacement {
     private final Compaction compaction;
     private final KeyLocations.Source source;
     private final PlacementReport report = new PlacementReport();
+    private long placedByHash;
 
     KeyPlacement(int partitions, Compaction compaction, KeyLocations.Source source) {
         this.partitions = partitions;
@@ -61,11 +62,11 @@ public final class KeyPlacement {
     public static KeyPlacement of(ClusterClient cluster, TopicDescription topic, Compaction compaction,
             Clock clock, Duration searchTime) {
         SearchAllowance allowance = new SearchAllowance(clock, searchTime);
-        return new KeyPlacement(topic.partitions().size(), compaction, keys -> {
+        return new KeyPlacement(topic.partitions().size(), compaction, (keys, ignorable) -> {
             allowance.begin();
             if (!allowance.charge())
                 return new KeyLocations(KeyLocations.nowhere(keys), KeySearch.OUT_OF_TIME);
-            KeyLocations locations = new KeySearch(cluster, topic, keys, allowance::charge).run();
+            KeyLocations locations = new KeySearch(cluster, topic, keys, allowance::charge).run(ignorable);
             allowance.charge();
             return locations;
         });
@@ -90,7 +91,10 @@ public final class KeyPlacement {
             throw new IllegalArgumentException("more than " + MAX_RECORDS + " records");
         Set<ByteBuffer> keys = records.stream().filter(this::needsSearch)
                 .map(each -> ByteBuffer.wrap(each.key())).collect(Collectors.toSet());
-        KeyLocations locations = keys.isEmpty() ? new KeyLocations(Map.of(), null) : source.find(keys);
+        // Loading a new topic would otherwise read it again and again, only to find each key at its hash.
+        long ignorable = records.stream().anyMatch(each -> each.value() == null) ? 0 : placedByHash;
+        KeyLocations locations = keys.isEmpty() ? new KeyLocations(Map.of(), null)
+                : source.find(keys, ignorable);
         List<List<ProducerRecord<byte[], byte[]>>> placed = new ArrayList<>();
         records.forEach(each -> placed.add(place(each, locations)));
         return placed;
@@ -107,6 +111,7 @@ public final class KeyPlacement {
                 : isSought ? targets(record, key, locations.doubt() != null) : List.of(byHash(record));
         if (isSought)
             note(record, key.withValue(), targets, locations.doubt());
+        placedByHash += targets.contains(byHash(record)) ? 1 : 0;
         targets.forEach(each -> key.onWritten(each, record.value() == null));
         return targets.stream().map(each -> new ProducerRecord<>(record.topic(), each, record.timestamp(),
                 record.key(), record.value(), record.headers())).toList();

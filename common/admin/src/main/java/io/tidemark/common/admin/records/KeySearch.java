@@ -51,13 +51,15 @@ final class KeySearch {
         found = KeyLocations.nowhere(keys);
     }
 
-    KeyLocations run() {
+    /** Searches, as {@link KeyLocations.Source#find} does. */
+    KeyLocations run(long ignorable) {
         try {
-            scanAll();
+            scanAll(ignorable);
         } catch (CommandException e) {
             doubt = switch (e.getCause()) {
                 case UnsupportedVersionException _ ->
-                    new Doubt("a broker cannot search, since it is not Tidemark, or an earlier release", false);
+                    new Doubt("a broker cannot search, since it is not Tidemark, or an earlier release",
+                            false);
                 case null, default -> new Doubt(String.valueOf(e.getMessage()).replaceFirst("\\.$", ""),
                         !(e.getCause() instanceof AuthorizationException));
             };
@@ -65,7 +67,7 @@ final class KeySearch {
         return new KeyLocations(found, doubt);
     }
 
-    private void scanAll() throws CommandException {
+    private void scanAll(long ignorable) throws CommandException {
         LogOffsets offsets = new LogOffsets(cluster);
         AvailableOffsets starts = offsets.available(TopicPartitions.of(topic), OffsetSpec.earliest());
         String unavailable = starts.problem();
@@ -74,7 +76,10 @@ final class KeySearch {
         Set<TopicPartition> partitions = starts.offsets().keySet();
         Map<TopicPartition, Long> stable = new LogOffsets(cluster, IsolationLevel.READ_COMMITTED)
                 .latest(partitions);
-        scan(backwards(offsets.latest(partitions), stable), false);
+        Map<TopicPartition, Long> ends = offsets.latest(partitions);
+        if (ends.values().stream().mapToLong(Long::longValue).sum() == ignorable)
+            return;
+        scan(backwards(ends, stable), false);
         scan(backwards(stable, starts.offsets()), true);
     }
 

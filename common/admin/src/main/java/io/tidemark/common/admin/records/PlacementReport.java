@@ -24,7 +24,8 @@ public final class PlacementReport {
         DELETED(false, "tombstone", "Sent %s to where the key had a value: %s"), //
         MOVED(false, "record", "Sent %s to where the key is, and not by its hash: %s"), //
         REPEATED(false, "record", "Sent %s to each of several partitions that have the key: %s"), //
-        ABSENT(true, "tombstone", "Nothing was deleted by %s: no partition had a value with exactly that key"), //
+        ABSENT(true, "tombstone",
+                "Nothing was deleted by %s: no partition had a value with exactly that key"), //
         MISSED(true, "tombstone",
                 "The key is not deleted by %s: it has a value outside the partition that was named, in %s"), //
         MAYBE_MISSED(true, "tombstone",

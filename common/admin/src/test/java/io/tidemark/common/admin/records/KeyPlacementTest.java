@@ -6,6 +6,7 @@ import io.tidemark.common.admin.records.KeyLocations.Doubt;
 import io.tidemark.common.admin.records.KeyPlacement.Compaction;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -21,12 +22,12 @@ class KeyPlacementTest {
 
     private final KeyPartitions stored = new KeyPartitions();
     private @Nullable Doubt doubt;
-    private int searches;
+    private final List<Long> ignorable = new ArrayList<>();
     private final KeyPlacement placement = placement(PARTITIONS, Compaction.ON);
 
     private KeyPlacement placement(int partitions, Compaction compaction) {
-        return new KeyPlacement(partitions, compaction, keys -> {
-            searches++;
+        return new KeyPlacement(partitions, compaction, (keys, count) -> {
+            ignorable.add(count);
             Map<ByteBuffer, KeyPartitions> found = KeyLocations.nowhere(keys);
             found.replace(ByteBuffer.wrap(KEY), stored);
             return new KeyLocations(found, doubt);
@@ -69,7 +70,8 @@ class KeyPlacementTest {
     @Test
     void aTombstoneForAnUnknownKeyIsSaidToDeleteNothing() {
         assertThat(place(List.of(tombstone(null)))).containsExactly(List.of(BY_HASH));
-        assertThat(placement.report().warnings()).singleElement().asString().startsWith("Nothing was deleted");
+        assertThat(placement.report().warnings()).singleElement().asString()
+                .startsWith("Nothing was deleted");
     }
 
     @Test
@@ -103,13 +105,22 @@ class KeyPlacementTest {
     }
 
     @Test
+    void onlyUpdatesMayIgnoreWhatWasPlacedByHash() {
+        place(List.of(update(null), update(null)));
+        place(List.of(update(null)));
+        place(List.of(tombstone(null)));
+
+        assertThat(ignorable).containsExactly(0L, 2L, 0L);
+    }
+
+    @Test
     void manyTombstonesTakeOneSearchAndOneSentence() {
         placement.place(IntStream.range(0, KeyPlacement.MAX_RECORDS)
                 .mapToObj(each -> new ProducerRecord<byte[], byte[]>("t",
                         ("k" + each).getBytes(StandardCharsets.UTF_8), null))
                 .toList());
 
-        assertThat(searches).isOne();
+        assertThat(ignorable).hasSize(1);
         assertThat(placement.report().warnings()).singleElement().asString()
                 .contains("50,000 tombstones (the first for 'k0')");
     }

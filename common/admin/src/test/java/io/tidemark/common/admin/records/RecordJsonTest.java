@@ -66,7 +66,8 @@ class RecordJsonTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"text\":\"shipped \uD83D\uDE80\",\"\uD83D\uDE80\":1}",
-        "[\"\\u00e4\\/\\ud83d\\ude80\\ud83d\"]", "{ \"a\" : 1,\t\"a\": [ ] }", "1e3", "-0", "-0.0", "1.10E+400",
+        "[\"\\u00e4\\/\\ud83d\\ude80\\ud83d\"]", "{ \"a\" : 1,\t\"a\": [ ] }", "1e3", "-0", "-0.0",
+        "1.10E+400",
         "0.00000001", "123456789012345678901234567890", "true", "[]"})
     void jsonKeepsItsBytesOnTheWayInAndOut(String json) throws Exception {
         byte[] typed = json.getBytes(StandardCharsets.UTF_8);

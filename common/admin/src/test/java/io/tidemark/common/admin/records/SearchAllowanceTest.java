@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SearchAllowanceTest {
     private final SimulatedClock clock = new SimulatedClock();
-    private final SearchAllowance allowance = new SearchAllowance(clock, Duration.ofMillis(1_000));
+    private final SearchAllowance allowance = new SearchAllowance(clock, Duration.ofSeconds(1));
 
     private boolean search(long pauseMs, long durationMs) {
         clock.advanceMs(pauseMs);

@@ -37,7 +37,8 @@ class TextFileTest {
     @Test
     void anotherEncodingIsRefusedExceptInComments() throws Exception {
         Path value = Files.writeString(folder.resolve("value"), "a=\u00e4", StandardCharsets.ISO_8859_1);
-        Path comment = Files.writeString(folder.resolve("comment"), "#\u00e4\na=b", StandardCharsets.ISO_8859_1);
+        Path comment = Files.writeString(folder.resolve("comment"), "#\u00e4\na=b",
+                StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> TextFile.read(value, 100)).hasMessageContaining("is not in UTF-8");
         assertThatThrownBy(() -> PropertiesFile.read(value)).hasMessageContaining("is not in UTF-8");

@@ -108,7 +108,7 @@ final class InputLines implements Closeable {
         return whole;
     }
 
-    /** Whether {@link #next} is likely to return at once, and not to wait for whoever writes to a pipe or a terminal. */
+    /** Whether {@link #next} is likely to return at once, without waiting for a pipe or a terminal. */
     boolean isReady() throws IOException {
         if (lines != null && in != null && (lines.isReady() || in.available() > 0))
             return true;

@@ -17,7 +17,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the lines of one {@link ProduceCommand}, and says what became of them. Owned by the command's thread. */
+/** Sends the lines of one {@link ProduceCommand}, and reports the result. Owned by the command's thread. */
 final class ProduceRun {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 

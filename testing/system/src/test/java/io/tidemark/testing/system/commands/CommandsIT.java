@@ -124,11 +124,13 @@ class CommandsIT {
                 "cleanup.policy=compact");
         String keys = numbers(120_000);
         Path values = Files.writeString(temporary.resolve("values"), keys.replace("\n", ":v\n"));
-        InProcessCommand.run(cluster, "produce", "table", "--key-separator=:", "--partition=2", values.toString());
+        InProcessCommand.run(cluster, "produce", "table", "--key-separator=:", "--partition=2",
+                values.toString());
         String tombstones = keys.replaceAll("\\d+", "{\"key\":$0}");
 
         assertThat(run("{\"key\":0}", "produce", "table", "--json", "--search-time", "1ms"))
-                .returns(1, Result::exitCode).extracting(Result::err).asString().contains("may not be deleted");
+                .returns(1, Result::exitCode).extracting(Result::err).asString()
+                .contains("may not be deleted");
         assertThat(run(tombstones, "produce", "table", "--json")).isEqualTo(new Result(0, "", """
                 Sent 120,000 tombstones (the first for '1') to where the key had a value: partition 2
                 120,000 records acknowledged

@@ -2,6 +2,7 @@ package io.tidemark.broker.search;
 
 import com.google.protobuf.ByteString;
 import io.netty.buffer.search.SearchProcessor;
+import io.netty.util.ByteProcessor;
 import io.tidemark.common.text.ReadableText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +57,15 @@ final class FieldSlice {
                     return true;
             }
             return false;
+        } catch (Exception e) {
+            throw new IllegalStateException("a search for bytes cannot fail", e);
+        }
+    }
+
+    /** Passes its bytes without their case to a processor, and returns whether that has stopped before the end. */
+    boolean feedFolded(ByteProcessor processor) {
+        try {
+            return CaseFolding.feed(array, start, start + length, processor);
         } catch (Exception e) {
             throw new IllegalStateException("a search for bytes cannot fail", e);
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +18,17 @@ final class JsonField {
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?([eE][+-]?\\d{1,3})?");
 
+    private final UnaryOperator<String> spelling;
     private final List<String> path;
     private final String text;
     private final String unescaped;
     private final @Nullable BigDecimal number;
 
-    JsonField(List<String> path, String text) {
-        this.path = path;
-        this.text = text;
-        unescaped = SoughtText.asJsonString(text);
+    JsonField(List<String> path, String text, boolean ignoresCase) {
+        spelling = SoughtText.spelling(ignoresCase);
+        this.path = path.stream().map(spelling).toList();
+        this.text = spelling.apply(text);
+        unescaped = spelling.apply(SoughtText.asJsonString(text));
         number = NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
     }
 
@@ -44,14 +47,18 @@ final class JsonField {
         if (parser.currentToken().isScalarValue())
             return depth == path.size() && ((number != null && parser.currentToken().isNumeric())
                     ? number.compareTo(parser.getDecimalValue()) == 0
-                    : text.equals(parser.getText()) || unescaped.equals(parser.getText()));
+                    : equalsText(spelling.apply(parser.getText())));
         boolean isArray = parser.currentToken() == JsonToken.START_ARRAY;
         while (!parser.nextValue().isStructEnd()) {
-            if (!isArray && (depth == path.size() || !path.get(depth).equals(parser.currentName())))
+            if (!isArray && (depth == path.size() || !path.get(depth).equals(spelling.apply(parser.currentName()))))
                 parser.skipChildren();
             else if (matches(parser, isArray ? depth : depth + 1))
                 return true;
         }
         return false;
+    }
+
+    private boolean equalsText(String found) {
+        return text.equals(found) || unescaped.equals(found);
     }
 }

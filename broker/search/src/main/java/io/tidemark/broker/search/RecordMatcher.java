@@ -18,7 +18,7 @@ final class RecordMatcher {
     private static final byte[] VALUE_SCHEMA = SchemaIdFormat.VALUE_HEADER.getBytes(StandardCharsets.UTF_8);
 
     private final @Nullable SoughtText key;
-    private final byte @Nullable [] headerName;
+    private final @Nullable BytePattern headerName;
     private final @Nullable SoughtText headerValue;
     private final @Nullable SoughtText text;
     private final @Nullable JsonField field;
@@ -27,12 +27,13 @@ final class RecordMatcher {
 
     RecordMatcher(ScanFilter filter, ValueSchemas.JsonDecoder decoder) {
         this.decoder = decoder;
-        key = filter.hasKey() ? new SoughtText(filter.getKey()) : null;
-        headerName = filter.hasHeader() ? filter.getHeader().getName().toByteArray() : null;
-        headerValue = filter.getHeader().hasValue() ? new SoughtText(filter.getHeader().getValue()) : null;
-        text = filter.getText().isEmpty() ? null : new SoughtText(filter.getText());
+        boolean ignoresCase = filter.getIgnoreCase();
+        key = filter.hasKey() ? new SoughtText(filter.getKey(), ignoresCase && !filter.getKeyIsBinary()) : null;
+        headerName = filter.hasHeader() ? BytePattern.of(filter.getHeader().getName(), ignoresCase) : null;
+        headerValue = filter.getHeader().hasValue() ? new SoughtText(filter.getHeader().getValue(), ignoresCase) : null;
+        text = filter.getText().isEmpty() ? null : new SoughtText(filter.getText(), ignoresCase && !filter.getTextIsBinary());
         field = filter.getFieldPathCount() == 0 ? null
-                : new JsonField(filter.getFieldPathList(), filter.getFieldValue());
+                : new JsonField(filter.getFieldPathList(), filter.getFieldValue(), ignoresCase);
         decodes = field != null;
     }
 
@@ -49,7 +50,7 @@ final class RecordMatcher {
 
     FilterResult test(BatchCursor record) {
         try {
-            return (headerName == null || lastHeader(record, headerName, headerValue) >= 0)
+            return (headerName == null || hasHeader(record, headerName))
                     && (key == null || hasKey(record, key)) && (text == null || hasText(record, text))
                     && (field == null
                             || field.isIn(decoder.toJson(schemaHeader(record, record.value(), VALUE_SCHEMA),
@@ -59,10 +60,18 @@ final class RecordMatcher {
         }
     }
 
-    private static int lastHeader(BatchCursor record, byte[] name, @Nullable SoughtText value) {
+    private boolean hasHeader(BatchCursor record, BytePattern name) {
+        for (int i = 0; i < record.headerCount(); i++) {
+            if (name.isAllOf(record.headerName(i))
+                    && (headerValue == null || headerValue.isAllOf(record.headerValue(i))))
+                return true;
+        }
+        return false;
+    }
+
+    private static int lastHeader(BatchCursor record, byte[] name) {
         int index = record.headerCount() - 1;
-        while (index >= 0 && !(record.headerName(index).is(name)
-                && (value == null || value.isAllOf(record.headerValue(index)))))
+        while (index >= 0 && !record.headerName(index).is(name))
             index--;
         return index;
     }
@@ -111,7 +120,7 @@ final class RecordMatcher {
     }
 
     private static @Nullable ByteBuffer schemaHeader(BatchCursor record, FieldSlice part, byte[] name) {
-        int index = part.length() < 0 ? -1 : lastHeader(record, name, null);
+        int index = part.length() < 0 ? -1 : lastHeader(record, name);
         return index < 0 ? null : record.headerValue(index).buffer();
     }
 }

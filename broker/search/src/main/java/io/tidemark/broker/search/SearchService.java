@@ -98,7 +98,7 @@ public final class SearchService implements BrokerService {
             ScanResponse response = new ScanStep(request,
                     new LeaderReads(broker.replicas(), topic, request.getReadCommitted(), maxBatchBytes),
                     new RecordMatcher(request.getFilter(), schemas.decoder()), broker.clock(), maxBatchBytes)
-                    .run();
+                    .run().toBuilder().setIgnoresCase(request.getFilter().getIgnoreCase()).build();
             quotas.chargeRead(user, CLIENT_ID, response.getSerializedSize());
             return response;
         } catch (RuntimeException e) {

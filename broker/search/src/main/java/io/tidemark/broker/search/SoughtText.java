@@ -4,12 +4,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
-import io.netty.buffer.search.AbstractSearchProcessorFactory;
-import io.netty.buffer.search.SearchProcessor;
 import io.tidemark.common.text.ReadableText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,35 +22,35 @@ final class SoughtText {
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
 
-    private static final class BytePattern {
-        final byte[] bytes;
-        final SearchProcessor search;
-
-        BytePattern(byte[] bytes) {
-            this.bytes = bytes;
-            search = AbstractSearchProcessorFactory.newKmpSearchProcessorFactory(bytes).newSearchProcessor();
-        }
-    }
-
     private final String text;
+    private final UnaryOperator<String> spelling;
+    private final String wholeString;
     private final String jsonString;
     private final boolean isReadable;
     private final BytePattern literal;
     private final @Nullable BytePattern unescaped;
     private final @Nullable BytePattern binary;
 
-    SoughtText(ByteString typed) {
+    SoughtText(ByteString typed, boolean ignoresCase) {
         text = typed.toStringUtf8();
-        jsonString = asJsonString(text);
+        spelling = spelling(ignoresCase);
+        wholeString = spelling.apply(text);
+        jsonString = spelling.apply(asJsonString(text));
         isReadable = ReadableText.matches(text);
-        literal = new BytePattern(typed.toByteArray());
+        literal = BytePattern.of(typed, ignoresCase);
         String plain = ESCAPE.matcher(text).replaceAll(
                 each -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(each.group(1)))));
         unescaped = isReadable && !plain.equals(text)
-                ? new BytePattern(plain.getBytes(StandardCharsets.UTF_8))
+                ? BytePattern.of(ByteString.copyFromUtf8(plain), ignoresCase)
                 : null;
-        binary = HEX.matcher(text).matches() ? new BytePattern(HexFormat.ofDelimiter(" ").parseHex(text))
+        binary = HEX.matcher(text).matches()
+                ? BytePattern.of(ByteString.copyFrom(HexFormat.ofDelimiter(" ").parseHex(text)), false)
                 : null;
+    }
+
+    /** Returns what makes two strings equal if they count as the same. */
+    static UnaryOperator<String> spelling(boolean ignoresCase) {
+        return ignoresCase ? CaseFolding::fold : UnaryOperator.identity();
     }
 
     /** Returns the string that JSON shows as this text between its quotes; the text itself if there is none. */
@@ -71,32 +69,35 @@ final class SoughtText {
     }
 
     boolean isAllOf(FieldSlice field) {
-        return field.is(literal.bytes) || (unescaped != null && field.is(unescaped.bytes))
-                || (binary != null && field.is(binary.bytes) && !field.isReadable());
+        return literal.isAllOf(field) || (unescaped != null && unescaped.isAllOf(field))
+                || (binary != null && binary.isAllOf(field) && !field.isReadable());
     }
 
     /** Two digits alone are no hex here: one byte occurs in nearly all binary data. */
     boolean isIn(FieldSlice field) {
-        return field.contains(literal.search) || (unescaped != null && field.contains(unescaped.search))
-                || (binary != null && binary.bytes.length > 1 && field.contains(binary.search)
+        return literal.isIn(field) || (unescaped != null && unescaped.isIn(field))
+                || (binary != null && binary.length() > 1 && binary.isIn(field)
                         && !field.isReadable());
     }
 
     /** Ignores the white space between tokens, and takes a string without its quotes too. */
     boolean equalsJson(String json) {
         try (JsonParser found = JSON.createParser(json); JsonParser wanted = JSON.createParser(text)) {
-            if (found.nextToken() == JsonToken.VALUE_STRING
-                    && (found.getText().equals(text) || found.getText().equals(jsonString)))
+            if (found.nextToken() == JsonToken.VALUE_STRING && equalsString(spelling.apply(found.getText())))
                 return true;
             for (; wanted.nextToken() == found.currentToken(); found.nextToken()) {
                 if (found.currentToken() == null)
                     return true;
-                if (!wanted.getText().equals(found.getText()))
+                if (!spelling.apply(wanted.getText()).equals(spelling.apply(found.getText())))
                     return false;
             }
             return false;
         } catch (IOException notJson) {
-            return json.equals(text);
+            return spelling.apply(json).equals(wholeString);
         }
+    }
+
+    private boolean equalsString(String found) {
+        return found.equals(wholeString) || found.equals(jsonString);
     }
 }

@@ -34,6 +34,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the steps of a search with a plain filter over the same log. */
@@ -198,6 +199,53 @@ class ScanStepTest {
         assertThat(matches(ScanFilter.newBuilder().setHeader(ScanHeader.newBuilder()
                 .setName(ByteString.copyFromUtf8("h")).setValue(ByteString.copyFromUtf8("07")))))
                 .containsExactly(3L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Order-17,oRDER-17", "Äpfel,äPFEL", "Straße,STRASSE", "STRAẞE,strasse", "ΟΔΌΣ,οδός", "Привет,пРИВЕТ",
+        "İstanbul,istanbul", "ışık,IŞIK", "𐐀x,𐐨X", "日本a😀,日本A😀"})
+    void eachConditionCanIgnoreCaseInAnyScript(String stored, String typed) {
+        for (String each : List.of(stored, stored + "!", stored.substring(0, stored.length() - 1)))
+            append(CompressionType.NONE, new SimpleRecord(0, bytes(each), bytes("{\"%1$s\":\"%1$s\"}".formatted(each)),
+                    new Header[] {new RecordHeader(each, bytes(each))}));
+        ByteString sought = ByteString.copyFromUtf8(typed);
+
+        for (ScanFilter.Builder whole : List.of(ScanFilter.newBuilder().setKey(sought),
+                ScanFilter.newBuilder().setHeader(ScanHeader.newBuilder().setName(sought).setValue(sought)),
+                ScanFilter.newBuilder().addFieldPath(typed).setFieldValue(typed))) {
+            assertThat(matches(whole)).isEmpty();
+            assertThat(matches(whole.setIgnoreCase(true))).containsExactly(0L);
+        }
+        assertThat(byText(typed)).isEmpty();
+        assertThat(matches(ignoringCase().setText(sought))).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void caseIsIgnoredInWhatASchemaDecodesAndBetweenMalformedBytes() {
+        append(CompressionType.NONE, new SimpleRecord(encoded("\"Änn\""), encoded("\"GOLD\"")),
+                new SimpleRecord(encoded("{\"Id\":\"É\"}"), new byte[] {-1, (byte) 0xe2, 'G', 'o', 'l', 'd', (byte) 0xc3}),
+                new SimpleRecord(null, bytes("ß".repeat(400_000))), new SimpleRecord(bytes(""), null));
+
+        assertThat(matches(ignoringCase().setKey(ByteString.copyFromUtf8("änn")))).containsExactly(0L);
+        assertThat(matches(ignoringCase().setKey(ByteString.copyFromUtf8("{\"id\": \"é\"}")))).containsExactly(1L);
+        assertThat(matches(ignoringCase().setKey(ByteString.EMPTY))).containsExactly(3L);
+        assertThat(matches(ignoringCase().setText(ByteString.copyFromUtf8("gold")))).containsExactly(0L, 1L);
+        assertThat(matches(ignoringCase().setText(ByteString.copyFromUtf8("s".repeat(10_000))))).containsExactly(2L);
+    }
+
+    @Test
+    void numbersAndHexHaveNoCase() {
+        append(CompressionType.NONE, new SimpleRecord(new byte[] {1, 'A'}, null),
+                new SimpleRecord(new byte[] {1, 'a'}, null));
+        ByteString number = ByteString.copyFrom(new byte[] {1, 'a'});
+
+        assertThat(matches(ignoringCase().setKey(number).setKeyIsBinary(true))).containsExactly(1L);
+        assertThat(matches(ignoringCase().setText(number).setTextIsBinary(true))).containsExactly(1L);
+        assertThat(matches(ignoringCase().setKey(ByteString.copyFromUtf8("01 61")))).containsExactly(1L);
+    }
+
+    private static ScanFilter.Builder ignoringCase() {
+        return ScanFilter.newBuilder().setIgnoreCase(true);
     }
 
     /** Its payloads are JSON backwards, after a zero unless a header names the schema. "!" is a damaged one. */

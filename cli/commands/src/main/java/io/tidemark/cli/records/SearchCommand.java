@@ -66,7 +66,7 @@ public final class SearchCommand extends ConnectingCommand {
     @Option(names = "--value-format", paramLabel = "FORMAT", description = "int32 or int64: the values are binary integers, which --text takes as a number.")
     private @Nullable IntegerFormat valueFormat;
 
-    @Option(names = "--text", paramLabel = "TEXT", description = "A part of the key, the value or a header's value, also as a schema decodes it. Case matters.")
+    @Option(names = "--text", paramLabel = "TEXT", description = "A part of the key, the value or a header's value, also as a schema decodes it.")
     private @Nullable String text;
 
     @Option(names = "--header", paramLabel = "NAME[=VALUE]", description = "A header.")
@@ -74,6 +74,9 @@ public final class SearchCommand extends ConnectingCommand {
 
     @Option(names = "--field", paramLabel = "PATH=VALUE", description = "A field of a value that is JSON, or has a schema in this cluster's registry.")
     private @Nullable String field;
+
+    @Option(names = {"-i", "--ignore-case"}, description = "Upper and lower case count as the same in all conditions, in any script.")
+    private boolean ignoresCase;
 
     @Option(names = "--from", paramLabel = "POSITION", defaultValue = "earliest", converter = Converters.ToPosition.class, description = "Where the range begins: "
             + Position.FORMS + " (default: earliest).")
@@ -122,7 +125,7 @@ public final class SearchCommand extends ConnectingCommand {
                     cluster.topic(topic, AclOperation.READ),
                     TopicPartitions.read(cluster, topic, partitions, AclOperation.READ), notes::add);
             TopicSearch search = new TopicSearch(cluster,
-                    ScanRequest.newBuilder().setTopic(topic).setFilter(filter)
+                    ScanRequest.newBuilder().setTopic(topic).setFilter(filter.toBuilder().setIgnoreCase(ignoresCase))
                             .setReadCommitted(isolation == IsolationLevel.READ_COMMITTED).build(),
                     start, notes::add);
             run(search, printer(registry));
@@ -140,9 +143,9 @@ public final class SearchCommand extends ConnectingCommand {
         try {
             ScanFilter.Builder filter = SearchFilters.of(key, isKeyHex, text, header, field).toBuilder();
             if (key != null && keyFormat != null)
-                filter.setKey(ByteString.copyFrom(keyFormat.parse(key)));
+                filter.setKey(ByteString.copyFrom(keyFormat.parse(key))).setKeyIsBinary(true);
             if (text != null && valueFormat != null)
-                filter.setText(ByteString.copyFrom(valueFormat.parse(text)));
+                filter.setText(ByteString.copyFrom(valueFormat.parse(text))).setTextIsBinary(true);
             return filter.build();
         } catch (CommandException e) {
             throw usageError(String.valueOf(e.getMessage()));

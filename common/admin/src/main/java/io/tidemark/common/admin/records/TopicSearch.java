@@ -8,6 +8,7 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.ScanFilter;
 import io.tidemark.common.status.ScanGap;
 import io.tidemark.common.status.ScanRange;
 import io.tidemark.common.status.ScanRequest;
@@ -129,9 +130,17 @@ public final class TopicSearch {
             default -> throw new CommandException("Broker " + leader.id()
                     + " cannot search: it is not Tidemark, or an earlier release; use 'tidemark consume'");
         };
+        requireSameRules(request.getFilter(), response, leader.id());
         response.getRangesList().forEach(each -> partition(each.getPartition()).onScanned(each));
         if (response.getRangesCount() == 0)
             asked.forEach(each -> partition(each.getPartition()).onObstacle(response.getDelay()));
+    }
+
+    /** A broker of an earlier release drops the fields that it does not know, and reports its ranges as covered. */
+    static void requireSameRules(ScanFilter filter, ScanResponse response, int brokerId) throws CommandException {
+        if (filter.getIgnoreCase() && response.getRangesCount() > 0 && !response.getIgnoresCase())
+            throw new CommandException("Broker " + brokerId + " cannot ignore case, since it runs an earlier release;"
+                    + " search with the exact case until it is upgraded");
     }
 
     private void note(int partition, ScanGap gap) {

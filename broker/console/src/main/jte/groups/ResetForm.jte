@@ -2,6 +2,7 @@
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
 @import io.tidemark.broker.console.web.MenuItem
+@import io.tidemark.broker.console.web.UserZone
 @param ResetForm view
 @template.ui.heading(title = "Reset " + view.name(), parent = MenuItem.GROUPS)
 @template.groups.running(view.members())
@@ -9,7 +10,7 @@
   <div class="columns">
     <label>Topic<select name="topic"><option value="">All of its topics</option>@for(String each : view.topics())<option selected="${each.equals(view.topic())}">${each}</option>@endfor</select></label>
     <label>Partition<input name="partition" value="${view.partition()}" inputmode="numeric" placeholder="All"></label>
-    <label>Position<input name="to" value="${view.to()}" required><small>earliest, latest, an offset, a time in UTC, or an age such as 2h.</small></label>
+    <label>Position<input name="to" value="${view.to()}" required><small>earliest, latest, an offset, a time in ${UserZone.current().getId()}, or an age such as 2h.</small></label>
   </div>
   @if(!view.failure().isEmpty())<p class="note bad" role="alert">${view.failure()}</p>@endif
   <div class="actions"><button id="preview">Preview</button></div>

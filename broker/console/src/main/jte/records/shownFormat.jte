@@ -2,7 +2,7 @@
 @param String label
 @param String name
 @param FieldFormat selected
-<label class="check">${label}<select name="${name}">
+<label class="check option">${label}<select name="${name}">
   @for(FieldFormat each : FieldFormat.values())
     @if(each == FieldFormat.AUTOMATIC)<option value="">${each.label()}</option>@else<option value="${each.parameter()}" selected="${each == selected}">${each.label()}</option>@endif
   @endfor

@@ -27,7 +27,7 @@
       !{var target = reference.target(shown.subject());}
       <p><code>${Formats.name(reference.name())}</code> is <a href="${Href.to("schema").with("subject", target.subject()).with("version", target.version()).url()}">${Formats.name(target.toString())}</a></p>
     @endfor
-    <pre>${String.join("\n", view.lines())}</pre>
+    <pre><span class="${shown.definition().schemaType().equals("PROTOBUF") ? null : "json"}">${String.join("\n", view.lines())}</span></pre>
   </section>
   @if(view.base().isPresent())
     <section class="card">

@@ -13,6 +13,7 @@
   <link rel="stylesheet" href="assets/console.css">
   <script defer src="assets/htmx.js"></script>
   <script defer src="assets/console.js"></script>
+  <script defer src="assets/json.js"></script>
 </head>
 <body>
 ${content}

@@ -2,6 +2,7 @@
 @import io.tidemark.broker.console.web.MenuItem
 @import io.tidemark.broker.console.web.PageLayout
 @import io.tidemark.broker.console.web.Replies
+@import io.tidemark.broker.console.web.UserZone
 @param PageLayout page
 @template.ui.document(title = page.title(), content = @`
 <div class="shell ${page.isReadOnly() ? "read-only" : ""} ${page.missingRights()}">
@@ -17,6 +18,7 @@
     <footer>
       <strong>${Formats.name(page.user())}</strong>
       <span>Node ${page.nodeId()}@if(page.isReadOnly()) · read-only@endif</span>
+      <select id="zone" aria-label="Time zone" title="Time zone" autocomplete="off" data-current="${UserZone.current().getId()}"><option>${UserZone.current().getId()}</option></select>
       @if(page.hasSession())<form method="post" action="logout"><button>Log out</button></form>@endif
     </footer>
   </aside>

@@ -16,7 +16,8 @@
   function draw(element) {
     const { unit, times, series } = JSON.parse(element.dataset.chart);
     const colour = name => () => getComputedStyle(element).getPropertyValue(name);
-    const clock = ms => new Date(ms).toISOString().slice(11, 19);
+    const timeZone = document.getElementById('zone').dataset.current;
+    const { format: clock } = new Intl.DateTimeFormat('en-GB', { timeZone, timeStyle: 'medium' });
     const axis = { stroke: colour('--muted'), font: '11px Inter, system-ui, sans-serif', ticks: { show: false } };
     // Without a pointer on the chart, the legend has the newest values.
     const shown = (plot, index, point) => plot.data[index][point ?? times.length - 1];
@@ -30,7 +31,7 @@
         { ...axis, size: 28, space: 90, grid: { show: false }, values: (_, ticks) => ticks.map(clock) },
         { ...axis, size: 66, grid: { stroke: colour('--line'), width: 1 }, values: (_, ticks) => ticks.map(each => format(each, unit)) },
       ],
-      series: [{ label: 'UTC', value: (plot, _, index, point) => clock(shown(plot, index, point)) },
+      series: [{ label: timeZone, value: (plot, _, index, point) => clock(shown(plot, index, point)) },
         ...Object.keys(series).map((label, number) => ({
           label,
           width: 2,

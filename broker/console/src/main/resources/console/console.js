@@ -1,10 +1,12 @@
-// What all pages add to htmx: messages, and pauses of live parts. Text from the server is only ever set as text.
+// What all pages add to htmx: messages, pauses of live parts, the time zone, and tables for phones.
+// Text from the server is only ever set as text.
 'use strict';
 
 (() => {
   const NOTICE_MS = 6000;
   const STALE_SECONDS = 5;
   const MAX_TAIL_POLLS = 50;
+  const ZONE_COOKIE_SECONDS = 365 * 24 * 3600;
   const toast = document.getElementById('toast');
   let isPointerDown = false;
 
@@ -82,6 +84,38 @@
   document.addEventListener('htmx:afterSwap', () => {
     for (const rows of document.querySelectorAll(`.tail > tbody:nth-of-type(n + ${MAX_TAIL_POLLS})`)) rows.remove();
   });
+
+  // The node formats and reads times in the zone of this cookie; see UserZone. The browser's own zone comes first.
+  const zone = document.getElementById('zone');
+  if (zone) {
+    const { current } = zone.dataset;
+    const names = new Set([Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC', 'UTC', current, ...Intl.supportedValuesOf('timeZone')]);
+    zone.replaceChildren(...[...names].map(name => new Option(name, name, false, name === current)));
+    zone.addEventListener('change', () => {
+      document.cookie = `tidemark-zone=${zone.value}; max-age=${ZONE_COOKIE_SECONDS}; samesite=lax`;
+      location.reload();
+    });
+  }
+
+  // A phone shows the cells of a row below each other, each with the head of its column.
+  function labelCells() {
+    for (const row of document.querySelectorAll('.table tbody tr:not(.labelled)')) {
+      const heads = row.closest('table').tHead?.rows[0].cells ?? [];
+      // Counts from the right, since a cell of an earlier row may cover the first column.
+      let column = heads.length;
+      for (const cell of [...row.cells].reverse()) {
+        column -= cell.colSpan;
+        if (cell.colSpan === 1) cell.dataset.label = heads[column]?.textContent.trim() ?? '';
+      }
+      row.classList.add('labelled');
+    }
+  }
+  document.addEventListener('htmx:afterSwap', labelCells);
+  labelCells();
+
+  // On a narrow screen, the menu is one row that scrolls.
+  const section = document.querySelector('aside nav [aria-current]');
+  section?.parentElement.scrollTo({ left: section.offsetLeft - (innerWidth - section.offsetWidth) / 2 });
 
   document.addEventListener('keydown', event => {
     const filter = document.querySelector('input[type=search]');

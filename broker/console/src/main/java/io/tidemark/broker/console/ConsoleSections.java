@@ -3,6 +3,7 @@ package io.tidemark.broker.console;
 import io.tidemark.broker.console.access.AclPages;
 import io.tidemark.broker.console.access.QuotaPages;
 import io.tidemark.broker.console.access.UserPages;
+import io.tidemark.broker.console.backups.BackupPages;
 import io.tidemark.broker.console.clients.ClientPages;
 import io.tidemark.broker.console.cluster.OverviewPages;
 import io.tidemark.broker.console.groups.GroupPages;
@@ -28,6 +29,7 @@ public final class ConsoleSections {
         GroupPages.addTo(routes);
         SchemaPages.addTo(routes);
         MirrorPages.addTo(routes);
+        BackupPages.addTo(routes);
         ReassignmentPages.addTo(routes);
         UserPages.addTo(routes);
         AclPages.addTo(routes);

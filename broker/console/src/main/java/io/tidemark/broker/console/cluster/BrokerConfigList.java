@@ -1,6 +1,7 @@
 package io.tidemark.broker.console.cluster;
 
 import io.tidemark.broker.console.web.Paged;
+import io.tidemark.broker.console.web.SettingText;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
@@ -23,7 +24,7 @@ public record BrokerConfigList(int broker, Paged<ConfigEntry> entries) implement
                         List.of(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker))))
                 .all()).values().iterator().next();
         return new BrokerConfigList(broker,
-                Paged.of(visit, Paged.filter(visit, config.entries(), ConfigEntry::name)
+                Paged.of(visit, Paged.filter(visit, config.entries(), SettingText::searched)
                         .stream().sorted(Comparator.comparing(ConfigEntry::isDefault)).toList()));
     }
 

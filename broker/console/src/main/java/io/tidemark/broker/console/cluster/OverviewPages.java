@@ -51,7 +51,7 @@ public final class OverviewPages {
 
     public static void addTo(Routes routes) {
         routes.page("overview", OverviewPages::overview);
-        routes.page("overview-health", OverviewPages::health);
+        routes.page("overview-health", visit -> new PagePart(diagnose(visit)));
         routes.page("overview-traffic", visit -> new PagePart(TrafficCharts.read(visit)));
         routes.page("partitions",
                 visit -> new FullPage(MenuItem.PARTITIONS, "Partitions", PartitionMap.read(visit)));
@@ -71,16 +71,17 @@ public final class OverviewPages {
                 new Overview(own, visit.flag("seen") && !visit.text("seen").equals(own.fingerprint())));
     }
 
-    private static PageResult health(Visit visit) throws CommandException {
+    /** Reads the whole cluster, and says when an open page may do so again. */
+    public static HealthVerdict diagnose(Visit visit) throws CommandException {
         long startMs = visit.clock().monotonicMs();
         ObservedCluster cluster = new ClusterReader(visit.cluster()).readAll();
         ClusterDiagnosis diagnosis = ClusterDiagnosis.of(cluster);
         // Without a quorum, the time has gone into waiting.
         long workMs = cluster.quorum() instanceof ObservedQuorum.Led ? visit.clock().monotonicMs() - startMs
                 : 0;
-        return new PagePart(new HealthVerdict(cluster, diagnosis, diagnosis.findings(),
+        return new HealthVerdict(cluster, diagnosis, diagnosis.findings(),
                 Math.clamp(REST_FACTOR * workMs, MIN_DIAGNOSIS_INTERVAL_MS,
-                        MAX_DIAGNOSIS_INTERVAL_MS)));
+                        MAX_DIAGNOSIS_INTERVAL_MS));
     }
 
     private static PageResult nodes(Visit visit) throws CommandException {

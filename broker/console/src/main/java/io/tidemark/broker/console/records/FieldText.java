@@ -1,13 +1,7 @@
 package io.tidemark.broker.console.records;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.text.ReadableText;
-import java.io.IOException;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -23,14 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param problem why it is not decoded by the schema that it seems to have
  */
 public record FieldText(String text, String format, int size, String problem) {
-    private static final int MAX_INDENTS = 20;
     private static final int MAX_PREVIEW_CHARS = 250;
     private static final int MAX_PREVIEW_LINES = 6;
     private static final int IDEOGRAPHIC_SPACE = 0x3000;
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_INDENTS).build())
-            .build();
 
     /** Shows bytes, which may be the first of {@code size}, in the wanted format, or else in the one that suits them. */
     static FieldText of(byte @Nullable [] bytes, int size, FieldFormat wanted, String problem) {
@@ -62,12 +51,21 @@ public record FieldText(String text, String format, int size, String problem) {
     public String lines(int maxChars, boolean mayIndent) {
         return escape(
                 text.length() > maxChars ? text.substring(0, maxChars) + "\n... (the download has all of it)"
-                        : mayIndent ? indented() : text);
+                        : mayIndent ? JsonLayout.indent(text) : text);
     }
 
     /** Whether it is JSON that indenting changes. */
     public boolean isIndented(int maxChars, boolean mayIndent) {
-        return mayIndent && text.length() <= maxChars && !indented().equals(text);
+        return mayIndent && text.length() <= maxChars && !JsonLayout.indent(text).equals(text);
+    }
+
+    /** Whether what {@link #lines} shows of it is JSON. */
+    public boolean isJson(int maxChars) {
+        return JsonLayout.isJson(text, maxChars);
+    }
+
+    public boolean isPreviewJson() {
+        return isJson(MAX_PREVIEW_CHARS);
     }
 
     private static String escape(String shown) {
@@ -79,24 +77,5 @@ public record FieldText(String text, String format, int size, String problem) {
     /** A reader would search for a space in place of such a character, and find nothing. */
     private static boolean resemblesSpace(int codePoint) {
         return Character.isSpaceChar(codePoint) && codePoint != ' ' && codePoint != IDEOGRAPHIC_SPACE;
-    }
-
-    /** Copies numbers as they are written, and keeps repeated names. JSON that has lines already stays as it is. */
-    private String indented() {
-        if ((!text.startsWith("{") && !text.startsWith("[")) || text.contains("\n"))
-            return text;
-        StringWriter result = new StringWriter();
-        try (JsonParser in = JSON.createParser(text);
-                JsonGenerator out = JSON.createGenerator(result).useDefaultPrettyPrinter()) {
-            while (in.nextToken() != null) {
-                if (in.currentToken().isNumeric())
-                    out.writeNumber(in.getText());
-                else
-                    out.copyCurrentEvent(in);
-            }
-        } catch (IOException notJson) {
-            return text;
-        }
-        return result.toString();
     }
 }

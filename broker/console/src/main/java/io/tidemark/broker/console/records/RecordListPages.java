@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 
@@ -36,6 +37,12 @@ public final class RecordListPages {
             View rows) implements View {
         public String parameter(String name) {
             return query.parameters().getOrDefault(name, "");
+        }
+
+        /** Whether the query uses one of the fields that a phone hides at first. */
+        public boolean hasOptions() {
+            return Stream.of("header", "field", "from", "until", "partition", "order", "key-format", "format", "uncommitted")
+                    .anyMatch(each -> !parameter(each).isEmpty());
         }
     }
 

@@ -5,7 +5,9 @@ import io.tidemark.broker.console.web.MenuItem;
 import io.tidemark.broker.console.web.PageResult;
 import io.tidemark.broker.console.web.PageResult.FullPage;
 import io.tidemark.broker.console.web.PageResult.SeeOther;
+import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.SettingText;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
@@ -28,7 +30,7 @@ public final class TopicConfigPages {
     private static final Pattern DELETING = Pattern
             .compile(".*(retention|cleanup|compaction|unclean|remote\\.).*");
 
-    public record TopicConfigList(String topic, List<ConfigEntry> entries) implements View {}
+    public record TopicConfigList(String topic, List<ConfigEntry> entries, Href here) implements View {}
 
     public record TopicConfigForm(String topic, ConfigEntry entry) implements View {
         public boolean mayDeleteRecords() {
@@ -57,10 +59,8 @@ public final class TopicConfigPages {
 
     private static PageResult list(Visit visit) throws CommandException {
         String topic = visit.require("name");
-        return new FullPage(MenuItem.TOPICS, topic, new TopicConfigList(topic, read(visit).entries().stream()
-                .sorted(Comparator.comparing((ConfigEntry each) -> !isOwn(each))
-                        .thenComparing(ConfigEntry::name))
-                .toList()));
+        return new FullPage(MenuItem.TOPICS, topic, new TopicConfigList(topic, Paged.filter(visit, read(visit).entries(), SettingText::searched).stream()
+                .sorted(Comparator.comparing(each -> !isOwn(each))).toList(), visit.here()));
     }
 
     private static TopicConfigForm form(Visit visit) throws CommandException {

@@ -19,6 +19,8 @@ public final class ConsoleApplication {
     private static final int MAX_THREADS = 32;
     private static final long HEAP_BYTES_PER_THREAD = 128L << 20;
     private static final int MAX_WAITING_CALLS = 64;
+    /** More than the restore points that a broker queues, which are the only such work. */
+    private static final int MAX_BACKGROUND_TASKS = 10;
     private static final int RESPONSE_ONE_IN = 64;
     private static final int MIN_RESPONSE_BYTES = 4 << 20;
 
@@ -26,6 +28,7 @@ public final class ConsoleApplication {
     private final ConsoleSetup setup;
     private final UserClients clients;
     private final BoundedPool pool;
+    private final BoundedPool background;
 
     public ConsoleApplication(LinkEnvironment node, Routes routes, ConsoleSetup setup) {
         this.routes = routes;
@@ -35,11 +38,13 @@ public final class ConsoleApplication {
         pool = new BoundedPool("console",
                 Math.clamp(setup.heapBytes() / HEAP_BYTES_PER_THREAD, MIN_THREADS, MAX_THREADS),
                 MAX_WAITING_CALLS, node.faults());
+        background = new BoundedPool("console-background", MAX_BACKGROUND_TASKS, 1, node.faults());
     }
 
     /** Serves a page or an action. Only a user with a session can log out. */
     public CompletableFuture<HttpReply> handle(HttpCall call, boolean hasSession) {
-        return onPool(() -> serve(call, new PageRenderer(call, setup, hasSession)));
+        return onPool(() -> UserZone.within(call.headers().getOrDefault("cookie", ""),
+                () -> serve(call, new PageRenderer(call, setup, hasSession))));
     }
 
     public CompletableFuture<HttpReply> asset(RequestHead request) {
@@ -66,7 +71,7 @@ public final class ConsoleApplication {
                     "The console takes changes only from its own pages, with JavaScript on"));
         if (isChange && setup.isReadOnly())
             return renderer.failure(new PageFailure(403, "This console is read-only (console.read.only)"));
-        try (Visit visit = new Visit(call, setup, clients)) {
+        try (Visit visit = new Visit(call, setup, clients, background)) {
             return renderer.reply(handler.handle(visit));
         } catch (CommandException | KafkaException e) {
             return renderer.failure(PageFailure.of(e, isChange));
@@ -75,6 +80,7 @@ public final class ConsoleApplication {
 
     public void close() throws InterruptedException {
         pool.close(0);
+        background.close(0);
         clients.close();
     }
 }

@@ -5,6 +5,7 @@ import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.admin.text.Wording;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
@@ -12,7 +13,7 @@ import java.util.Locale;
 public final class Formats {
     private static final int MAX_NAME_CHARS = 250;
     private static final DateTimeFormatter TIME = DateTimeFormatter
-            .ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+            .ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
     private Formats() {}
 
@@ -32,8 +33,10 @@ public final class Formats {
         return Wording.duration(ms);
     }
 
+    /** Formats a time in the user's zone. With its offset it is unambiguous, also if it is pasted into a form. */
     public static String time(long epochMs) {
-        return TIME.format(Instant.ofEpochMilli(epochMs));
+        ZonedDateTime time = Instant.ofEpochMilli(epochMs).atZone(UserZone.current());
+        return TIME.format(time) + " " + (time.getOffset().equals(ZoneOffset.UTC) ? "UTC" : time.getOffset().getId());
     }
 
     /** Returns a name that a client has chosen, shortened, and with its invisible characters escaped. */

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum MenuItem {
     OVERVIEW("Overview"), TOPICS("Topics"), GROUPS("Groups"), CLIENTS("Clients"), SCHEMAS("Schemas"), //
     NODES("Nodes"), PARTITIONS("Partitions"), REASSIGNMENTS("Reassignments"), MIRRORS("Mirrors"),
-    CHANGES("Changes"), //
+    BACKUPS("Backups"), CHANGES("Changes"), //
     USERS("Users"), ACLS("ACLs"), QUOTAS("Quotas");
 
     private final String label;
@@ -23,7 +23,7 @@ public enum MenuItem {
     public String classes() {
         return switch (this) {
             case TOPICS, GROUPS, SCHEMAS -> "";
-            case OVERVIEW, NODES, PARTITIONS, REASSIGNMENTS, MIRRORS, CHANGES, USERS, ACLS ->
+            case OVERVIEW, NODES, PARTITIONS, REASSIGNMENTS, MIRRORS, BACKUPS, CHANGES, USERS, ACLS ->
                 "needs-cluster-describe";
             case CLIENTS -> "needs-cluster-describe needs-cluster-describe-configs";
             case QUOTAS -> "needs-cluster-describe-configs";

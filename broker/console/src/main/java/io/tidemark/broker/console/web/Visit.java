@@ -20,26 +20,39 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One call of a page: its parameters, and the cluster as its user may see it. Owned by the thread of the handler. */
 public final class Visit implements AutoCloseable {
     private static final int MAX_FIELDS = 20_000;
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_PARSED_SCHEMA_BYTES = 256 << 10;
+    private static final Logger LOG = LoggerFactory.getLogger(Visit.class);
+
+    /** Work that outlasts a call. */
+    @FunctionalInterface
+    public interface BackgroundTask {
+        void run() throws CommandException;
+    }
 
     private final HttpCall call;
     private final ConsoleSetup setup;
     private final UserClients clients;
+    private final Executor background;
     private final Map<String, List<String>> parameters;
     private @Nullable ClusterClient cluster;
 
-    Visit(HttpCall call, ConsoleSetup setup, UserClients clients) throws CommandException {
+    Visit(HttpCall call, ConsoleSetup setup, UserClients clients, Executor background) throws CommandException {
         this.call = call;
         this.setup = setup;
         this.clients = clients;
+        this.background = background;
         parameters = new HashMap<>(fields(call.body()));
         parameters.putAll(call.query());
     }
@@ -61,6 +74,25 @@ public final class Visit implements AutoCloseable {
             cluster = clients.connect(
                     new DelegatedUser(call.caller().principal(), call.caller().host(), setup.listener()));
         return cluster;
+    }
+
+    /** Hands the client of {@link #cluster} over to a task, which goes on as the user after the reply. */
+    public void continueInBackground(String what, BackgroundTask task) throws CommandException {
+        ClusterClient handedOver = cluster();
+        try {
+            background.execute(() -> {
+                try {
+                    task.run();
+                } catch (CommandException | RuntimeException e) {
+                    LOG.warn("Failed to complete {} that was requested in the console: {}", what, e.toString());
+                } finally {
+                    handedOver.admin().close(Duration.ZERO);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            throw new CommandException("The console is too busy to complete " + what + "; try again", e);
+        }
+        cluster = null;
     }
 
     /** Returns this node's schema registry, as the user. */
@@ -144,10 +176,10 @@ public final class Visit implements AutoCloseable {
         throw new CommandException("'%s' must be a whole number from %d to %d".formatted(name, min, max));
     }
 
-    /** Returns a position in a log, as the commands or the pages write it. */
+    /** Returns a position in a log, as the commands or the pages write it. A time is in the user's zone. */
     public Optional<Position> position(String name) throws CommandException {
-        String text = text(name).strip().replaceFirst(" UTC$", "");
-        return text.isEmpty() ? Optional.empty() : Optional.of(Position.parse(text, SystemClock.INSTANCE));
+        String text = text(name).strip();
+        return text.isEmpty() ? Optional.empty() : Optional.of(Position.parse(text, SystemClock.INSTANCE, UserZone.current()));
     }
 
     /** Returns the constant that a parameter names. */

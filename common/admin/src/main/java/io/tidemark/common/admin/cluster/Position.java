@@ -8,9 +8,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -43,18 +46,23 @@ public sealed interface Position {
 
     /** Parses one of {@link #FORMS}, or a form of similar tools that means the same. */
     static Position parse(String text, Clock clock) throws CommandException {
+        return parse(text, clock, ZoneId.of("UTC"));
+    }
+
+    /** The same with another zone for the times that name none. */
+    static Position parse(String text, Clock clock, ZoneId zone) throws CommandException {
         if (text.matches("\\d+M"))
             throw new CommandException(
                     "'%s' may be minutes or months; write %s for minutes, or days such as 30d"
                             .formatted(text, text.toLowerCase(Locale.ROOT)));
         try {
-            return parseForm(text, clock);
+            return parseForm(text, clock, zone);
         } catch (DateTimeException | NumberFormatException | ArithmeticException e) {
-            throw new CommandException("'" + text + "' is none of " + FORMS);
+            throw new CommandException("'" + text + "' is none of " + FORMS.replace("in UTC", "in " + zone));
         }
     }
 
-    private static Position parseForm(String text, Clock clock) throws CommandException {
+    private static Position parseForm(String text, Clock clock, ZoneId zone) throws CommandException {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "earliest", "beginning", "start" -> End.EARLIEST;
             case "latest", "end" -> End.LATEST;
@@ -64,7 +72,7 @@ public sealed interface Position {
                 epoch(Long.parseLong(it.substring(it.indexOf('@') + 1)));
             case String it when Durations.isDuration(it) ->
                 new AtTime(clock.wallMs() - Durations.parse(it).toMillis());
-            case String it -> new AtTime(instant(it.replace(' ', 't')).toEpochMilli());
+            case String it -> new AtTime(instant(it, zone).toEpochMilli());
         };
     }
 
@@ -81,11 +89,25 @@ public sealed interface Position {
         return new AtTime(time < 10_000_000_000L ? time * 1_000 : time);
     }
 
-    private static Instant instant(String text) {
+    /** Also takes a time as the console shows it, with a space before "UTC" or the offset. */
+    private static Instant instant(String typed, ZoneId zone) throws CommandException {
+        boolean isUtc = typed.endsWith(" utc");
+        ZoneId meant = isUtc ? ZoneOffset.UTC : zone;
+        String text = typed.replaceFirst(" utc$| (?=[+-]\\d\\d:\\d\\d$)", "").replace(' ', 't');
         if (!text.contains("t"))
-            return LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC);
+            return LocalDate.parse(text).atStartOfDay(meant).toInstant();
         TemporalAccessor time = DateTimeFormatter.ISO_DATE_TIME.parseBest(text, OffsetDateTime::from,
                 LocalDateTime::from);
-        return time instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC) : Instant.from(time);
+        return time instanceof LocalDateTime local ? local.toInstant(onlyOffset(local, meant)) : Instant.from(time);
+    }
+
+    /** Refuses a time that a change of the clocks skips or repeats, since a guess may be an hour off. */
+    private static ZoneOffset onlyOffset(LocalDateTime time, ZoneId zone) throws CommandException {
+        List<ZoneOffset> offsets = zone.getRules().getValidOffsets(time);
+        if (offsets.size() == 1)
+            return offsets.getFirst();
+        ZoneOffsetTransition change = zone.getRules().getTransition(time);
+        throw new CommandException("%s %s in %s, where the clocks change then; add the offset %s or %s".formatted(time,
+                change.isGap() ? "does not exist" : "occurs twice", zone, change.getOffsetBefore(), change.getOffsetAfter()));
     }
 }

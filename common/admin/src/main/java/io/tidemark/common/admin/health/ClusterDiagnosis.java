@@ -50,6 +50,16 @@ public final class ClusterDiagnosis {
 
     /** All findings about the cluster, the worst first. */
     public List<HealthFinding> findings() {
+        return allFindings().stream().limit(MAX_FINDINGS).toList();
+    }
+
+    /** The findings about the backup and about restores, which say so in their codes. Worse ones do not displace them. */
+    public List<HealthFinding> backupFindings() {
+        return allFindings().stream().filter(each -> each.code().matches("(?i).*(backup|restor).*"))
+                .limit(MAX_FINDINGS).toList();
+    }
+
+    private List<HealthFinding> allFindings() {
         List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster, brokers));
         findings.addAll(QuorumFindings.unconfirmedRecovery(cluster));
         findings.addAll(LatencyFindings.of(cluster, brokers, partitions));
@@ -73,7 +83,7 @@ public final class ClusterDiagnosis {
         racks().ifPresent(racks -> findings.addAll(racks.findings()));
         findings.addAll(withoutReserve());
         findings.sort(Comparator.comparing(HealthFinding::severity));
-        return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
+        return findings;
     }
 
     /** The findings about the partitions that were read, and about the controllers if they have no majority. */

@@ -1,4 +1,4 @@
-package io.tidemark.cli.backup;
+package io.tidemark.common.admin.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,14 +7,14 @@ import io.tidemark.common.admin.cluster.NodeStatusResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class BackupClientTest {
+class BackupCoordinatorTest {
     @Test
     void aBrokerThatDiesDuringARequestIsNotTakenForKafka() throws CommandException {
         NodeStatusResult closed = new NodeStatusResult.NotSupported();
         NodeStatusResult down = new NodeStatusResult.NotAnswered(NodeStatusResult.Reason.REFUSED,
                 "it is down");
 
-        assertThat(BackupClient.untilAnswered(List.of(closed, down, down).iterator()::next)).isEqualTo(down);
-        assertThat(BackupClient.untilAnswered(() -> closed)).isEqualTo(closed);
+        assertThat(BackupCoordinator.untilAnswered(List.of(closed, down, down).iterator()::next)).isEqualTo(down);
+        assertThat(BackupCoordinator.untilAnswered(() -> closed)).isEqualTo(closed);
     }
 }

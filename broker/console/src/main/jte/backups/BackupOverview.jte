@@ -11,7 +11,7 @@
 @template.ui.live(id = "findings", source = Href.to("backups-health"), loadsAtOnce = true, content = @``)
 @template.ui.live(id = "backup", source = Href.to("backups").with("seen", status.getNewestPoint()), content = @`
   <dl class="stats">
-    @template.ui.stat("Age of the newest point", hasPoint ? Formats.duration(status.getNewestAgeMs()) : "none yet")
+    @template.ui.stat("Newest point's age", hasPoint ? Formats.duration(status.getNewestAgeMs()) : "none yet")
     @template.ui.stat("Schedule", status.getIntervalMs() > 0 ? "every " + Formats.duration(status.getIntervalMs()) : "on request")
     @template.ui.stat("Retention", status.getRetentionMs() < 0 ? "unlimited" : Formats.duration(status.getRetentionMs()))
     @template.ui.stat("Unfinished restores", Formats.count(status.getRestoringTopicCount(), "topic"))

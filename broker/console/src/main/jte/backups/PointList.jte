@@ -5,7 +5,7 @@
 @param PointList view
 @template.ui.heading(title = "Restore points", parent = MenuItem.BACKUPS)
 <div id="points">
-  @for(String each : view.problems())<p class="note warn">${Formats.name(each)}</p>@endfor
+  @for(String each : view.notes())<p class="note warn">${each}</p>@endfor
   <div class="card table">
     <table>
       <thead><tr><th>Point</th><th>Time</th><th class="number">Topics</th><th class="number">Partitions</th><th class="number">Size</th><th class="number">Uploaded</th></tr></thead>

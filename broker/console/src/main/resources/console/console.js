@@ -105,7 +105,7 @@
       let column = heads.length;
       for (const cell of [...row.cells].reverse()) {
         column -= cell.colSpan;
-        if (cell.colSpan === 1) cell.dataset.label = heads[column]?.textContent.trim() ?? '';
+        if (cell.colSpan === 1 && (cell.firstElementChild || cell.textContent.trim())) cell.dataset.label = heads[column]?.textContent.trim() ?? '';
       }
       row.classList.add('labelled');
     }

@@ -3,8 +3,9 @@
 'use strict';
 
 (() => {
-  /** The text after so many tokens stays plain, and what is nested more deeply does not fold. */
-  const MAX_TOKENS = 40_000;
+  /** Beyond these limits a text stays plain and unfolded, since each element adds to the time of the layout. */
+  const MAX_COLOURED = 10_000;
+  const MAX_FOLDS = 500;
   const MAX_FOLD_DEPTH = 32;
   // A string may lack its end, where the text was cut.
   const TOKEN = /(?<string>"[^"\\\n]*(?:\\.[^"\\\n]*)*"?)(?=(?<colon>\s*:)?)|(?<number>(?<![\w\\])-?\d[\d.eE+-]*)|(?<literal>true|false|null)|(?<open>[{[])(?=(?<lineEnd>[ \t]*(?:\\u000d)?\n)?)|(?<close>[}\]])|(?<comma>,)/g;
@@ -27,20 +28,21 @@
     const whole = document.createDocumentFragment();
     const levels = [{ body: whole, members: 1 }];
     let copied = 0;
-    let tokens = 0;
+    let coloured = 0;
+    let foldCount = 0;
     const copyUpTo = index => {
       if (index > copied) levels.at(-1).body.append(text.slice(copied, index));
       copied = index;
     };
     for (const { 0: token, index, groups } of text.matchAll(TOKEN)) {
-      if (++tokens > MAX_TOKENS) break;
       if (groups.comma) {
         levels.at(-1).members++;
       } else if (groups.open) {
-        const folds = mayFold && groups.lineEnd !== undefined && levels.length <= MAX_FOLD_DEPTH;
+        const folds = mayFold && groups.lineEnd !== undefined && levels.length <= MAX_FOLD_DEPTH && ++foldCount <= MAX_FOLDS;
         if (folds) copyUpTo(index + 1);
         levels.push(begin(levels.at(-1), folds));
       } else if (!groups.close) {
+        if (++coloured > MAX_COLOURED) continue;
         copyUpTo(index);
         const kind = groups.colon ? 'name' : groups.string ? 'string' : groups.number ? 'number' : 'literal';
         levels.at(-1).body.append(create('span', `json-${kind}`, token));

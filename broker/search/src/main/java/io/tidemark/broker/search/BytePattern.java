@@ -21,7 +21,8 @@ final class BytePattern {
     /** Bytes that are not UTF-8 have no case. */
     static BytePattern of(ByteString bytes, boolean ignoresCase) {
         return ignoresCase && bytes.isValidUtf8()
-                ? new BytePattern(CaseFolding.fold(bytes.toStringUtf8()).getBytes(StandardCharsets.UTF_8), true)
+                ? new BytePattern(CaseFolding.fold(bytes.toStringUtf8()).getBytes(StandardCharsets.UTF_8),
+                        true)
                 : new BytePattern(bytes.toByteArray(), false);
     }
 

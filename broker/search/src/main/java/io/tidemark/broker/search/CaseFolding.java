@@ -21,7 +21,8 @@ final class CaseFolding {
 
     static {
         IntStream.range(ASCII_END, CASED_END).filter(
-                each -> Character.isLowerCase(each) || Character.isUpperCase(each) || Character.isTitleCase(each))
+                each -> Character.isLowerCase(each) || Character.isUpperCase(each)
+                        || Character.isTitleCase(each))
                 .mapToObj(Character::toString).filter(each -> !fold(each).equals(each)).forEach(each -> {
                     byte[] letter = each.getBytes(StandardCharsets.UTF_8);
                     FOLDED.put(pack(letter, 0, letter.length), fold(each).getBytes(StandardCharsets.UTF_8));

@@ -50,7 +50,8 @@ final class JsonField {
                     : equalsText(spelling.apply(parser.getText())));
         boolean isArray = parser.currentToken() == JsonToken.START_ARRAY;
         while (!parser.nextValue().isStructEnd()) {
-            if (!isArray && (depth == path.size() || !path.get(depth).equals(spelling.apply(parser.currentName()))))
+            if (!isArray && (depth == path.size()
+                    || !path.get(depth).equals(spelling.apply(parser.currentName()))))
                 parser.skipChildren();
             else if (matches(parser, isArray ? depth : depth + 1))
                 return true;

@@ -28,10 +28,13 @@ final class RecordMatcher {
     RecordMatcher(ScanFilter filter, ValueSchemas.JsonDecoder decoder) {
         this.decoder = decoder;
         boolean ignoresCase = filter.getIgnoreCase();
-        key = filter.hasKey() ? new SoughtText(filter.getKey(), ignoresCase && !filter.getKeyIsBinary()) : null;
+        key = filter.hasKey() ? new SoughtText(filter.getKey(), ignoresCase && !filter.getKeyIsBinary())
+                : null;
         headerName = filter.hasHeader() ? BytePattern.of(filter.getHeader().getName(), ignoresCase) : null;
-        headerValue = filter.getHeader().hasValue() ? new SoughtText(filter.getHeader().getValue(), ignoresCase) : null;
-        text = filter.getText().isEmpty() ? null : new SoughtText(filter.getText(), ignoresCase && !filter.getTextIsBinary());
+        headerValue = filter.getHeader().hasValue()
+                ? new SoughtText(filter.getHeader().getValue(), ignoresCase) : null;
+        text = filter.getText().isEmpty() ? null
+                : new SoughtText(filter.getText(), ignoresCase && !filter.getTextIsBinary());
         field = filter.getFieldPathCount() == 0 ? null
                 : new JsonField(filter.getFieldPathList(), filter.getFieldValue(), ignoresCase);
         decodes = field != null;

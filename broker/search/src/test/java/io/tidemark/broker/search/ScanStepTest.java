@@ -202,12 +202,14 @@ class ScanStepTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Order-17,oRDER-17", "Äpfel,äPFEL", "Straße,STRASSE", "STRAẞE,strasse", "ΟΔΌΣ,οδός", "Привет,пРИВЕТ",
+    @CsvSource({"Order-17,oRDER-17", "Äpfel,äPFEL", "Straße,STRASSE", "STRAẞE,strasse", "ΟΔΌΣ,οδός",
+        "Привет,пРИВЕТ",
         "İstanbul,istanbul", "ışık,IŞIK", "𐐀x,𐐨X", "日本a😀,日本A😀"})
     void eachConditionCanIgnoreCaseInAnyScript(String stored, String typed) {
         for (String each : List.of(stored, stored + "!", stored.substring(0, stored.length() - 1)))
-            append(CompressionType.NONE, new SimpleRecord(0, bytes(each), bytes("{\"%1$s\":\"%1$s\"}".formatted(each)),
-                    new Header[] {new RecordHeader(each, bytes(each))}));
+            append(CompressionType.NONE,
+                    new SimpleRecord(0, bytes(each), bytes("{\"%1$s\":\"%1$s\"}".formatted(each)),
+                            new Header[] {new RecordHeader(each, bytes(each))}));
         ByteString sought = ByteString.copyFromUtf8(typed);
 
         for (ScanFilter.Builder whole : List.of(ScanFilter.newBuilder().setKey(sought),
@@ -223,14 +225,17 @@ class ScanStepTest {
     @Test
     void caseIsIgnoredInWhatASchemaDecodesAndBetweenMalformedBytes() {
         append(CompressionType.NONE, new SimpleRecord(encoded("\"Änn\""), encoded("\"GOLD\"")),
-                new SimpleRecord(encoded("{\"Id\":\"É\"}"), new byte[] {-1, (byte) 0xe2, 'G', 'o', 'l', 'd', (byte) 0xc3}),
+                new SimpleRecord(encoded("{\"Id\":\"É\"}"),
+                        new byte[] {-1, (byte) 0xe2, 'G', 'o', 'l', 'd', (byte) 0xc3}),
                 new SimpleRecord(null, bytes("ß".repeat(400_000))), new SimpleRecord(bytes(""), null));
 
         assertThat(matches(ignoringCase().setKey(ByteString.copyFromUtf8("änn")))).containsExactly(0L);
-        assertThat(matches(ignoringCase().setKey(ByteString.copyFromUtf8("{\"id\": \"é\"}")))).containsExactly(1L);
+        assertThat(matches(ignoringCase().setKey(ByteString.copyFromUtf8("{\"id\": \"é\"}"))))
+                .containsExactly(1L);
         assertThat(matches(ignoringCase().setKey(ByteString.EMPTY))).containsExactly(3L);
         assertThat(matches(ignoringCase().setText(ByteString.copyFromUtf8("gold")))).containsExactly(0L, 1L);
-        assertThat(matches(ignoringCase().setText(ByteString.copyFromUtf8("s".repeat(10_000))))).containsExactly(2L);
+        assertThat(matches(ignoringCase().setText(ByteString.copyFromUtf8("s".repeat(10_000)))))
+                .containsExactly(2L);
     }
 
     @Test

@@ -202,6 +202,14 @@ class ConsoleLoginTest {
     }
 
     @Test
+    void withoutABackupItsPageSaysHowToSwitchItOn() throws Exception {
+        setPassword("bea", "right");
+        logIn("bea", "right");
+
+        assertThat(get("backups").body()).contains("Backups are off", "backup.url=s3://");
+    }
+
+    @Test
     void aChangedPasswordEndsTheSession() throws Exception {
         logIn("bob", "right");
         assertThat(get("topics").statusCode()).isEqualTo(200);

@@ -75,7 +75,8 @@ public final class SearchCommand extends ConnectingCommand {
     @Option(names = "--field", paramLabel = "PATH=VALUE", description = "A field of a value that is JSON, or has a schema in this cluster's registry.")
     private @Nullable String field;
 
-    @Option(names = {"-i", "--ignore-case"}, description = "Upper and lower case count as the same in all conditions, in any script.")
+    @Option(names = {"-i",
+        "--ignore-case"}, description = "Upper and lower case count as the same in all conditions, in any script.")
     private boolean ignoresCase;
 
     @Option(names = "--from", paramLabel = "POSITION", defaultValue = "earliest", converter = Converters.ToPosition.class, description = "Where the range begins: "
@@ -125,7 +126,8 @@ public final class SearchCommand extends ConnectingCommand {
                     cluster.topic(topic, AclOperation.READ),
                     TopicPartitions.read(cluster, topic, partitions, AclOperation.READ), notes::add);
             TopicSearch search = new TopicSearch(cluster,
-                    ScanRequest.newBuilder().setTopic(topic).setFilter(filter.toBuilder().setIgnoreCase(ignoresCase))
+                    ScanRequest.newBuilder().setTopic(topic)
+                            .setFilter(filter.toBuilder().setIgnoreCase(ignoresCase))
                             .setReadCommitted(isolation == IsolationLevel.READ_COMMITTED).build(),
                     start, notes::add);
             run(search, printer(registry));

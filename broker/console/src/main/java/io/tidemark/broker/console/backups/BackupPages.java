@@ -25,7 +25,7 @@ public final class BackupPages {
     /** How long the action waits for its point. After that the page shows the progress. */
     private static final int CREATE_WAIT_MS = 3_000;
 
-    /** @param hasNewPoint whether the open page lists the points without the newest */
+    /** The status, and whether the open page must read its list of points again. */
     public record BackupOverview(BackupStatus status, boolean hasNewPoint) implements View {}
 
     public record BackupsOff() implements View {}
@@ -66,7 +66,8 @@ public final class BackupPages {
         if (response.hasProgress()) {
             // The point must not depend on a page that stays open.
             visit.continueInBackground("the restore point", () -> awaitEnd(coordinator, job));
-            return new SeeOther(Href.to("backups"), "The restore point is being made. You may leave this page.");
+            return new SeeOther(Href.to("backups"),
+                    "The restore point is being made. You may leave this page.");
         }
         String created = "Created restore point " + response.getPoints(0).getName() + ". ";
         if (response.getDefectsCount() > 0)
@@ -75,7 +76,8 @@ public final class BackupPages {
     }
 
     /** The broker's status has the outcome. */
-    private static void awaitEnd(BackupCoordinator coordinator, BackupRequest.Builder job) throws CommandException {
+    private static void awaitEnd(BackupCoordinator coordinator, BackupRequest.Builder job)
+            throws CommandException {
         for (boolean isRunning = true; isRunning;)
             isRunning = coordinator.poll(job).hasProgress();
     }

@@ -10,6 +10,7 @@ import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.backup.BackupCoordinator;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.ShellWord;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
@@ -17,6 +18,7 @@ import io.tidemark.common.status.PointListing;
 import io.tidemark.common.status.PointSummary;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 
@@ -28,10 +30,12 @@ public final class PointPages {
     private static final int LIST_TIMEOUT_MS = 12_000;
 
     /**
+     * The points, those of this cluster first.
+     *
      * @param ownHistory how the names of this cluster's points begin; empty before its first point
-     * @param hasMore whether only the recent points were read, and there may be older ones
+     * @param hasMore whether only the recent points were read, and there are older ones
      */
-    public record PointList(Paged<PointSummary> points, String ownHistory, List<String> problems,
+    public record PointList(Paged<PointSummary> points, String ownHistory, List<String> notes,
             boolean hasMore) implements View {
         public boolean isForeign(PointSummary point) {
             return !historyOf(point.getName()).equals(ownHistory);
@@ -49,7 +53,8 @@ public final class PointPages {
         }
 
         public String restoreTopic() {
-            return restoreCluster() + option("--topic", topic) + (newName.isEmpty() ? "" : option("--as", newName));
+            return restoreCluster() + option("--topic", topic)
+                    + (newName.isEmpty() ? "" : option("--as", newName));
         }
 
         public boolean hasValidNames() {
@@ -77,10 +82,16 @@ public final class PointPages {
         BackupResponse listed = read(visit, coordinator, isRecent ? RECENT_POINTS : MAX_POINTS);
         List<PointSummary> points = listed.getPointsList().reversed().stream()
                 .sorted(Comparator.comparing(each -> !historyOf(each.getName()).equals(own))).toList();
-        List<String> problems = Stream.concat(listed.getDefectsList().stream().limit(Paged.ROWS),
-                isRecent ? Stream.empty() : listed.getWarningsList().stream()).toList();
-        return new FullPage(MenuItem.BACKUPS, "Restore points",
-                new PointList(Paged.of(visit, points), own, problems, isRecent && listed.getWarningsCount() > 0));
+        // A link takes the place of the advice to raise the command's limit.
+        Predicate<String> isAboutLimit = warning -> isRecent && warning.contains("--limit");
+        List<String> notes = Stream
+                .concat(listed.getDefectsList().stream().limit(Paged.ROWS),
+                        listed.getWarningsList().stream().filter(isAboutLimit.negate()))
+                .map(ConsoleText::sanitize).toList();
+        Paged<PointSummary> page = Paged.of(visit, points);
+        boolean hasMore = listed.getWarningsList().stream().anyMatch(isAboutLimit)
+                || (isRecent && page.pages() > 1);
+        return new FullPage(MenuItem.BACKUPS, "Restore points", new PointList(page, own, notes, hasMore));
     }
 
     private static PageResult details(Visit visit) throws CommandException {
@@ -98,7 +109,8 @@ public final class PointPages {
 
     private static BackupResponse read(Visit visit, BackupCoordinator coordinator, int limit)
             throws CommandException {
-        BackupRequest.Builder job = BackupRequest.newBuilder().setList(PointListing.newBuilder().setLimit(limit));
+        BackupRequest.Builder job = BackupRequest.newBuilder()
+                .setList(PointListing.newBuilder().setLimit(limit));
         long deadlineMs = visit.clock().monotonicMs() + LIST_TIMEOUT_MS;
         BackupResponse response = coordinator.start(job);
         while (response.hasProgress()) {

@@ -39,7 +39,8 @@ final class JsonLayout {
             return in.nextToken() == null;
         } catch (IOException e) {
             return text.length() > shownChars && e instanceof JsonProcessingException malformed
-                    && malformed.getLocation() != null && malformed.getLocation().getCharOffset() > shownChars;
+                    && malformed.getLocation() != null
+                    && malformed.getLocation().getCharOffset() > shownChars;
         }
     }
 

@@ -41,7 +41,9 @@ public final class RecordListPages {
 
         /** Whether the query uses one of the fields that a phone hides at first. */
         public boolean hasOptions() {
-            return Stream.of("header", "field", "from", "until", "partition", "order", "key-format", "format", "uncommitted")
+            return Stream
+                    .of("header", "field", "from", "until", "partition", "order", "key-format", "format",
+                            "uncommitted")
                     .anyMatch(each -> !parameter(each).isEmpty());
         }
     }

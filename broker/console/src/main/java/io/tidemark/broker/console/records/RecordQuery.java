@@ -35,13 +35,17 @@ record RecordQuery(Visit visit) {
         ScanFilter.Builder filter = SearchFilters
                 .of(given("key"), false, given("text"), given("header"), given("field")).toBuilder();
         if (filter.hasKey())
-            filter.setKey(ByteString.copyFrom(keyFormat().parse(visit.text("key")))).setKeyIsBinary(keyFormat().isInteger() || keyFormat() == FieldFormat.HEX);
+            filter.setKey(ByteString.copyFrom(keyFormat().parse(visit.text("key"))))
+                    .setKeyIsBinary(keyFormat().isInteger() || keyFormat() == FieldFormat.HEX);
         FieldFormat ofValues = FieldFormat.of(visit, RecordPart.VALUE);
         if ((ofValues.isInteger() && INTEGER.matcher(visit.text("text")).matches())
                 || (ofValues == FieldFormat.HEX && HEX.matcher(visit.text("text")).matches()))
             filter.setText(ByteString.copyFrom(ofValues.parse(visit.text("text")))).setTextIsBinary(true);
         // Without a condition the filter stays empty, which is how browsing is recognized.
-        return filter.setIgnoreCase(visit.flag("ignore-case") && !filter.build().equals(ScanFilter.getDefaultInstance())).build();
+        return filter
+                .setIgnoreCase(
+                        visit.flag("ignore-case") && !filter.build().equals(ScanFilter.getDefaultInstance()))
+                .build();
     }
 
     FieldFormat keyFormat() {

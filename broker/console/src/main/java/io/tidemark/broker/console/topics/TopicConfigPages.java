@@ -59,8 +59,11 @@ public final class TopicConfigPages {
 
     private static PageResult list(Visit visit) throws CommandException {
         String topic = visit.require("name");
-        return new FullPage(MenuItem.TOPICS, topic, new TopicConfigList(topic, Paged.filter(visit, read(visit).entries(), SettingText::searched).stream()
-                .sorted(Comparator.comparing(each -> !isOwn(each))).toList(), visit.here()));
+        return new FullPage(MenuItem.TOPICS, topic,
+                new TopicConfigList(topic,
+                        Paged.filter(visit, read(visit).entries(), SettingText::searched).stream()
+                                .sorted(Comparator.comparing(each -> !isOwn(each))).toList(),
+                        visit.here()));
     }
 
     private static TopicConfigForm form(Visit visit) throws CommandException {

@@ -36,7 +36,8 @@ public final class Formats {
     /** Formats a time in the user's zone. With its offset it is unambiguous, also if it is pasted into a form. */
     public static String time(long epochMs) {
         ZonedDateTime time = Instant.ofEpochMilli(epochMs).atZone(UserZone.current());
-        return TIME.format(time) + " " + (time.getOffset().equals(ZoneOffset.UTC) ? "UTC" : time.getOffset().getId());
+        return TIME.format(time) + " "
+                + (time.getOffset().equals(ZoneOffset.UTC) ? "UTC" : time.getOffset().getId());
     }
 
     /** Returns a name that a client has chosen, shortened, and with its invisible characters escaped. */

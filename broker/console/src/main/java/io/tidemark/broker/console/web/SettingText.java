@@ -1,9 +1,8 @@
 package io.tidemark.broker.console.web;
 
 import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.KafkaType;
-import io.tidemark.common.config.key.NodeKeys;
-import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.config.key.Unit;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +33,9 @@ public final class SettingText {
     public static String of(ConfigEntry entry) {
         if (entry.value() == null)
             return "";
-        return TopicKeys.all().stream().filter(each -> each.name().equals(entry.name())).findFirst()
-                .or(() -> NodeKeys.find(entry.name())).map(key -> of(key, entry.value())).orElse("");
+        return DynamicConfigKeys.TOPIC.find(entry.name())
+                .or(() -> DynamicConfigKeys.BROKER.find(entry.name())).map(key -> of(key, entry.value()))
+                .orElse("");
     }
 
     /** Returns what a filter searches: the key and both forms of the value. */

@@ -48,7 +48,8 @@ public final class Visit implements AutoCloseable {
     private final Map<String, List<String>> parameters;
     private @Nullable ClusterClient cluster;
 
-    Visit(HttpCall call, ConsoleSetup setup, UserClients clients, Executor background) throws CommandException {
+    Visit(HttpCall call, ConsoleSetup setup, UserClients clients, Executor background)
+            throws CommandException {
         this.call = call;
         this.setup = setup;
         this.clients = clients;
@@ -84,7 +85,8 @@ public final class Visit implements AutoCloseable {
                 try {
                     task.run();
                 } catch (CommandException | RuntimeException e) {
-                    LOG.warn("Failed to complete {} that was requested in the console: {}", what, e.toString());
+                    LOG.warn("Failed to complete {} that was requested in the console: {}", what,
+                            e.toString());
                 } finally {
                     handedOver.admin().close(Duration.ZERO);
                 }
@@ -179,7 +181,8 @@ public final class Visit implements AutoCloseable {
     /** Returns a position in a log, as the commands or the pages write it. A time is in the user's zone. */
     public Optional<Position> position(String name) throws CommandException {
         String text = text(name).strip();
-        return text.isEmpty() ? Optional.empty() : Optional.of(Position.parse(text, SystemClock.INSTANCE, UserZone.current()));
+        return text.isEmpty() ? Optional.empty()
+                : Optional.of(Position.parse(text, SystemClock.INSTANCE, UserZone.current()));
     }
 
     /** Returns the constant that a parameter names. */

@@ -98,7 +98,8 @@ public sealed interface Position {
             return LocalDate.parse(text).atStartOfDay(meant).toInstant();
         TemporalAccessor time = DateTimeFormatter.ISO_DATE_TIME.parseBest(text, OffsetDateTime::from,
                 LocalDateTime::from);
-        return time instanceof LocalDateTime local ? local.toInstant(onlyOffset(local, meant)) : Instant.from(time);
+        return time instanceof LocalDateTime local ? local.toInstant(onlyOffset(local, meant))
+                : Instant.from(time);
     }
 
     /** Refuses a time that a change of the clocks skips or repeats, since a guess may be an hour off. */
@@ -107,7 +108,9 @@ public sealed interface Position {
         if (offsets.size() == 1)
             return offsets.getFirst();
         ZoneOffsetTransition change = zone.getRules().getTransition(time);
-        throw new CommandException("%s %s in %s, where the clocks change then; add the offset %s or %s".formatted(time,
-                change.isGap() ? "does not exist" : "occurs twice", zone, change.getOffsetBefore(), change.getOffsetAfter()));
+        throw new CommandException(
+                "%s %s in %s, where the clocks change then; add the offset %s or %s".formatted(time,
+                        change.isGap() ? "does not exist" : "occurs twice", zone, change.getOffsetBefore(),
+                        change.getOffsetAfter()));
     }
 }

@@ -24,7 +24,8 @@ public final class SearchFilters {
             @Nullable String header, @Nullable String field) throws CommandException {
         ScanFilter.Builder filter = ScanFilter.newBuilder();
         if (key != null)
-            filter.setKey(isKeyHex ? ByteString.copyFrom(hex(key)) : ByteString.copyFromUtf8(key)).setKeyIsBinary(isKeyHex);
+            filter.setKey(isKeyHex ? ByteString.copyFrom(hex(key)) : ByteString.copyFromUtf8(key))
+                    .setKeyIsBinary(isKeyHex);
         if (text != null)
             filter.setText(ByteString.copyFromUtf8(text));
         if (header != null) {

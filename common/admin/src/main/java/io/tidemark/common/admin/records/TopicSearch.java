@@ -137,10 +137,12 @@ public final class TopicSearch {
     }
 
     /** A broker of an earlier release drops the fields that it does not know, and reports its ranges as covered. */
-    static void requireSameRules(ScanFilter filter, ScanResponse response, int brokerId) throws CommandException {
+    static void requireSameRules(ScanFilter filter, ScanResponse response, int brokerId)
+            throws CommandException {
         if (filter.getIgnoreCase() && response.getRangesCount() > 0 && !response.getIgnoresCase())
-            throw new CommandException("Broker " + brokerId + " cannot ignore case, since it runs an earlier release;"
-                    + " search with the exact case until it is upgraded");
+            throw new CommandException(
+                    "Broker " + brokerId + " cannot ignore case, since it runs an earlier release;"
+                            + " search with the exact case until it is upgraded");
     }
 
     private void note(int partition, ScanGap gap) {

@@ -14,7 +14,8 @@ class BackupCoordinatorTest {
         NodeStatusResult down = new NodeStatusResult.NotAnswered(NodeStatusResult.Reason.REFUSED,
                 "it is down");
 
-        assertThat(BackupCoordinator.untilAnswered(List.of(closed, down, down).iterator()::next)).isEqualTo(down);
+        assertThat(BackupCoordinator.untilAnswered(List.of(closed, down, down).iterator()::next))
+                .isEqualTo(down);
         assertThat(BackupCoordinator.untilAnswered(() -> closed)).isEqualTo(closed);
     }
 }

@@ -9,6 +9,7 @@ import io.tidemark.common.admin.cluster.Position.AtTime;
 import io.tidemark.common.admin.cluster.Position.BeforeEnd;
 import io.tidemark.common.admin.cluster.Position.End;
 import io.tidemark.sim.SimulatedClock;
+import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,27 @@ class PositionTest {
         "2026-01-01T00:00Z", "2026-01-01t01:00+01:00", "s@1767225600000", "@1767225600"})
     void aTimeWithoutAZoneIsInUtc(String text) throws CommandException {
         assertThat(Position.parse(text, clock)).isEqualTo(new AtTime(SimulatedClock.START_WALL_MS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-01-01 05:30", "2026-01-01T00:00Z", "2026-01-01 00:00:00 UTC",
+        "2026-01-01 UTC",
+        "2025-12-31 19:00:00 -05:00"})
+    void aChosenZoneAppliesUnlessTheTimeHasItsOwn(String text) throws CommandException {
+        assertThat(Position.parse(text, clock, ZoneId.of("Asia/Kolkata")))
+                .isEqualTo(new AtTime(SimulatedClock.START_WALL_MS));
+    }
+
+    @Test
+    void aTimeThatAChangeOfTheClocksSkipsOrRepeatsIsNotGuessed() throws CommandException {
+        ZoneId berlin = ZoneId.of("Europe/Berlin");
+
+        assertThatThrownBy(() -> Position.parse("2026-03-29 02:30", clock, berlin))
+                .hasMessageContaining("does not exist");
+        assertThatThrownBy(() -> Position.parse("2026-10-25 02:30", clock, berlin))
+                .hasMessageContaining("+02:00 or +01:00");
+        assertThat(Position.parse("2026-10-25", clock, berlin))
+                .isEqualTo(Position.parse("2026-10-24T22:00", clock));
     }
 
     @Test

@@ -12,7 +12,8 @@ class TopicSearchTest {
     @Test
     void rangesCountOnlyIfTheirBrokerConfirmsThatItIgnoresCase() {
         ScanFilter filter = ScanFilter.newBuilder().setIgnoreCase(true).build();
-        ScanResponse old = ScanResponse.newBuilder().addRanges(ScannedRange.newBuilder().setReached(9)).build();
+        ScanResponse old = ScanResponse.newBuilder().addRanges(ScannedRange.newBuilder().setReached(9))
+                .build();
 
         assertThatThrownBy(() -> TopicSearch.requireSameRules(filter, old, 2))
                 .hasMessageContaining("Broker 2 cannot ignore case");

@@ -176,11 +176,12 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    /** Returns the page's text, with that of a notice that has faded. */
+    /** Returns the page's text, with that of a notice that has faded, and without the list of time zones. */
     String text() {
         assertThat(script("return document.querySelector('injected, [injected]')?.outerHTML ?? ''"))
                 .isEmpty();
-        return script("return document.body.innerText + ' ' + (window.toast?.textContent ?? '')")
+        return script("return document.body.innerText.replace(window.zone?.innerText ?? '', '')"
+                + " + ' ' + (window.toast?.textContent ?? '')")
                 .replaceAll("\\s+", " ");
     }
 

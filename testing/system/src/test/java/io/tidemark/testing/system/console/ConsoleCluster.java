@@ -57,6 +57,7 @@ final class ConsoleCluster implements AutoCloseable {
     final Admin admin;
     final Browser browser;
     private final Path directory = Files.createTempDirectory("console");
+    final Path backups = Files.createDirectory(directory.resolve("backups"));
     private final List<Integer> httpPorts = FreePorts.take(NODES);
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -78,11 +79,13 @@ final class ConsoleCluster implements AutoCloseable {
                                         controller.quorum.fetch.timeout.ms=3000
                                         broker.session.timeout.ms=15000
                                         http.listener=http://127.0.0.1:%d
+                                        backup.url=%s
+                                        backup.interval.ms=0
                                         """
                                         .formatted(
                                                 LOGIN.formatted("broker", "plain.Plain",
                                                         " user_broker=\"broker\" user_admin=\"admin\""),
-                                                httpPorts.get(node - 1)));
+                                                httpPorts.get(node - 1), backups.toUri()));
         try {
             nodes.startAll();
             admin = Admin.create(settings(ADMIN));

@@ -15,6 +15,12 @@ class ConsoleIT {
     class OfRecords extends RecordPageCases {}
 
     @Nested
+    class OfReading extends ReadingPageCases {}
+
+    @Nested
+    class OfBackups extends BackupPageCases {}
+
+    @Nested
     class OfClients extends ClientPageCases {}
 
     @Nested

@@ -55,7 +55,9 @@ class EveryRouteCases extends PageCases {
                         && !each.path().matches(".*-(export|more|health|traffic)"))
                 .toList()) {
             browser.onNarrowScreen(() -> assertThat(browser.open(address(route, parameters)).await("Tidemark")
-                    .script("return document.documentElement.scrollWidth <= 390")).as("%s", route)
+                    .script("return document.documentElement.scrollWidth <= 390 && [...document.querySelectorAll('.table')]"
+                            + ".every(each => each.scrollWidth <= each.clientWidth)"))
+                    .as("%s", route)
                     .isEqualTo("true"));
             Map<String, String> hostile = new HashMap<>(parameters);
             hostile.replaceAll((_, value) -> value.equals("narrow") ? HOSTILE : value);

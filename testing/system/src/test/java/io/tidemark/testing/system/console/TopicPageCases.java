@@ -27,11 +27,11 @@ class TopicPageCases extends PageCases {
         cluster.produce("life", "a", "b", "c");
         browser.await("Offsets 3", "Leader 0 3 3");
 
-        browser.click("Settings").await("retention.ms 86400000 Topic").click("retention.ms")
+        browser.click("Settings").await("retention.ms 1 day 86400000 Topic").click("retention.ms")
                 .fill("retention.ms", "9007199254740993").confirm("life").click("Save")
-                .await("Changed retention.ms").reloadUntil("retention.ms 9007199254740993 Topic")
+                .await("Changed retention.ms").reloadUntil("hours 9007199254740993 Topic")
                 .click("retention.ms").click("Use the default").confirm("life").click("Save")
-                .await("Changed retention.ms").reloadUntil("retention.ms 604800000");
+                .await("Changed retention.ms").reloadUntil("retention.ms 7 days 604800000");
         browser.click("Partitions").click("Add partitions").fill("Partitions in all", "4").confirm("life")
                 .click("Add partitions").await("Partitions 4");
 

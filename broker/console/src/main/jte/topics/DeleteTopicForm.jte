@@ -15,8 +15,11 @@
     @if(view.topic().isInternal())The cluster keeps the state of its groups or transactions in this topic.@endif
   </p>
   <p>See <a href="${Href.to("topic-clients").with("name", name).url()}">who uses it</a> first.</p>
+  @for(String each : view.forecast().earlyPurges())<p class="note bad">${each}</p>@endfor
+  @for(String each : view.forecast().displaced())<p class="note bad">${each}</p>@endfor
   @if(view.keptMs() > 0)
-    <p>It can be undeleted for up to ${Formats.duration(view.keptMs())}.</p>
+    @if(view.forecast().earlyPurges().isEmpty())<p>It can be undeleted for up to ${Formats.duration(view.keptMs())}.</p>@endif
     <label class="check"><input type="checkbox" name="purge">Purge it now, which erases it permanently</label>
   @endif
+  @template.topics.copies(view.forecast().remainingCopies())
 `)

@@ -8,7 +8,7 @@
 <div id="results" class="card table">
   <table>
     <thead>
-      <tr><th>Name</th><th>Id</th><th class="number">Partitions</th><th>Deleted</th><th>Kept until</th><th>Actions</th></tr>
+      <tr><th>Name</th><th>Id</th><th class="number">Partitions</th><th class="number">Size on all disks</th><th>Deleted</th><th>Kept until</th><th>Actions</th></tr>
     </thead>
     <tbody>
       @for(var row : view.topics().rows())
@@ -16,6 +16,7 @@
           <td class="name">${row.topic()}</td>
           <td><code>${row.id()}</code></td>
           <td class="number">${row.partitions()}</td>
+          <td class="number">${row.size(Formats::bytes)}</td>
           <td>${Formats.time(row.deletedAtMs())}</td>
           <td>${Formats.time(row.keptUntilMs())}</td>
           <td>

@@ -9,4 +9,5 @@
   <input type="hidden" name="ends" value="${view.ends()}">
   <p class="note bad">This permanently deletes ${view.total()} in ${Formats.count(view.deletions().size(), "partition")}, also those that no group has read.</p>
   <p>The topic, its settings and the offsets of <a href="${Href.to("topic-groups").with("name", name).url()}">its groups</a> stay. So do the records that arrive after this page was loaded.</p>
+  @template.topics.copies(view.copies())
 `)

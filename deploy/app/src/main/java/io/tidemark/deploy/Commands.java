@@ -89,15 +89,15 @@ final class Commands {
     }
 
     /**
-     * Adds the command that the arguments begin with; other arguments, such as the program's {@code --help}, get all
+     * Adds the command that a word names; other words, such as the program's {@code --help}, get all
      * commands. To read the annotations of them all takes longer than most commands run.
      */
-    static void addCalled(CommandLine program, String[] args) {
-        Class<?> called = args.length == 0 ? null : byName().get(args[0]);
+    static void addCalled(CommandLine program, String word) {
+        Class<?> called = byName().get(word);
         if (called == null || called == CompletionCommand.class)
             addAll(program);
         else
-            program.addSubcommand(args[0], called);
+            program.addSubcommand(word, called);
     }
 
     /** Adds all commands, for the program's help, for suggestions, and for commands that examine the others. */

@@ -42,6 +42,15 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         return EXIT_BAD_ARGUMENT;
     }
 
+    /** The parser skips an unknown command, and may fail on a later word. */
+    int reportUnknownCommand(CommandPath path, ParameterException error) {
+        String name = path.command().getCommandSpec().qualifiedName();
+        String word = path.rest().getFirst();
+        print(path.command().getErr(), "%s: unknown command or argument '%s'%s; see '%s --help'.".formatted(name,
+                ConsoleText.sanitize(word), CommandSuggestions.hint(path.command(), path.rest()), name), error);
+        return EXIT_BAD_ARGUMENT;
+    }
+
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
         String name = command.getCommandSpec().qualifiedName();

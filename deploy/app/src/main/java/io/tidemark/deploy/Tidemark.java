@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -58,14 +59,16 @@ public final class Tidemark extends ConsoleCommand {
         Tidemark tidemark = new Tidemark();
         ErrorReporter errorReporter = new ErrorReporter(() -> tidemark.debug || isDebugging);
         CommandLine commandLine = new CommandLine(tidemark);
-        Commands.addCalled(commandLine, args);
+        Commands.addCalled(commandLine, CommandPath.firstWord(List.of(args)));
+        CommandPath path = CommandPath.of(commandLine, List.of(args));
         return commandLine.setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false)
                 .setOut(out)
                 .setErr(err)
-                .setParameterExceptionHandler(errorReporter)
+                .setParameterExceptionHandler((error, parsed) -> path.hasUnknownCommand()
+                        ? errorReporter.reportUnknownCommand(path, error) : errorReporter.handleParseException(error, parsed))
                 .setExecutionExceptionHandler(errorReporter)
-                .execute(args);
+                .execute(path.arguments().toArray(String[]::new));
     }
 
     /**

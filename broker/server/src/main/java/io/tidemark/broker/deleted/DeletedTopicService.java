@@ -47,6 +47,7 @@ public final class DeletedTopicService implements BrokerService {
 
     private final BrokerContext broker;
     private final LogStore store;
+    private final Disk disk;
     private final EarlyPurges earlyPurges;
     private long brokerEpoch = -1;
 
@@ -55,6 +56,7 @@ public final class DeletedTopicService implements BrokerService {
             Map<StateKind, StoredTopics> coordinators) {
         this.broker = broker;
         this.store = store;
+        this.disk = disk;
         this.earlyPurges = new EarlyPurges(broker, store, disk, coordinators);
     }
 
@@ -104,7 +106,10 @@ public final class DeletedTopicService implements BrokerService {
 
     private void handle(DeletedTopicsRequest request, ClusterImage image,
             Consumer<DeletedTopicsResponse> respond) {
-        if (request.hasList())
+        if (request.hasList() && request.getOutlookOfCount() > 0)
+            respond.accept(withRetention(image).setOutlook(new PurgeForecast(broker, store, disk)
+                    .of(request.getOutlookOfList(), earlyPurges.scarceBudget())).build());
+        else if (request.hasList())
             respond.accept(list(image, new HashSet<>(request.getLeavingBrokersList())));
         else if (!keepsTopics(image))
             respond.accept(
@@ -147,18 +152,27 @@ public final class DeletedTopicService implements BrokerService {
                 .areAmong(TopicReaders.of(request.getTopic(), image.access().acls(), isOpen));
     }
 
-    private DeletedTopicsResponse list(ClusterImage image, Set<Integer> leaving) {
+    private DeletedTopicsResponse.Builder withRetention(ClusterImage image) {
         DeletedTopicsResponse.Builder response = DeletedTopicsResponse.newBuilder();
         if (keepsTopics(image))
             response.setRetentionMs(broker.images().settings().broker()
                     .currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS));
+        return response;
+    }
+
+    private DeletedTopicsResponse list(ClusterImage image, Set<Integer> leaving) {
+        DeletedTopicsResponse.Builder response = withRetention(image);
         KeptCopies copies = new KeptCopies(image, broker.config());
-        for (KeptTopic each : image.deletions().kept())
-            response.addTopicsBuilder().setTopic(each.name()).setTopicId(UuidValues.of(each.id()))
+        for (KeptTopic each : image.deletions().kept()) {
+            DeletedTopicDescription.Builder topic = response.addTopicsBuilder().setTopic(each.name()).setTopicId(UuidValues.of(each.id()))
                     .setPartitions(each.topic().partitions().size()).setDeletedAtMs(each.deletedAtMs())
                     .addAllBrokers(each.brokers()).setNameTaken(image.topics().topic(each.name()) != null)
                     .setEndangered(copies.dependsOn(each, leaving))
                     .addAllDrainedBrokers(copies.drainedBrokers(each));
+            if (store.kept().topicIds().contains(each.id()))
+                topic.setLocalBytes(store.directories().stream()
+                        .mapToLong(directory -> store.kept().bytes(each.id(), directory)).sum());
+        }
         long endangered = response.getTopicsList().stream().filter(DeletedTopicDescription::getEndangered)
                 .count();
         return response.setEndangeredTopics((int) endangered).build();

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -98,6 +99,11 @@ final class EarlyPurges {
         });
     }
 
+    /** Returns a budget that is so full that topics with a part of it are purged. */
+    Optional<StateKind> scarceBudget() {
+        return coordinators.keySet().stream().filter(this::isNearlyFull).sorted().findFirst();
+    }
+
     private DeletionsImage deletions() {
         return broker.images().get().deletions();
     }
@@ -107,12 +113,17 @@ final class EarlyPurges {
         return NodeStatusApi.isNearBudget(budget.usedBytes(), budget.limitBytes());
     }
 
+    /** With less free space than this, a directory keeps no deleted topics. */
+    static long wantedFreeBytes(LogDirectory directory) {
+        return Math.max(MIN_FREE_BYTES, FREE_RESERVES * directory.space().reserveBytes());
+    }
+
     private List<KeptTopic> forDisk(LogDirectory directory) {
         if (directory.failure() != null)
             return List.of();
         // Read before the removal: the logs of a purged topic then count as free space, or as topics that make some.
         Map<Uuid, Long> sizes = new HashMap<>();
-        long wanted = Math.max(MIN_FREE_BYTES, FREE_RESERVES * directory.space().reserveBytes());
+        long wanted = wantedFreeBytes(directory);
         try {
             if (disk.usableBytes(directory.path()) < wanted)
                 store.kept().topicIds().forEach(id -> sizes.put(id, store.kept().bytes(id, directory)));

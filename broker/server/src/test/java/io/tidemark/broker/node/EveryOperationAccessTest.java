@@ -154,8 +154,11 @@ class EveryOperationAccessTest {
 
     @Test
     void onlyTheDeletedTopicsThatTheClientMayDescribeAreListed() {
-        for (String each : List.of("open", "gone"))
+        for (String each : List.of("open", "gone")) {
             complete.getDeletedTopicsBuilder().addTopicsBuilder().setTopic(each);
+            complete.getDeletedTopicsBuilder().getOutlookBuilder().addTopicsBuilder().setTopic(each);
+            complete.getDeletedTopicsBuilder().getOutlookBuilder().addDisplacedBuilder().setTopic(each);
+        }
         NodeStatusRequest request = NodeStatusRequest.newBuilder()
                 .setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)).build();
 

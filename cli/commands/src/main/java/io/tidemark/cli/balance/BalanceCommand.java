@@ -63,6 +63,7 @@ public final class BalanceCommand extends ConnectingCommand {
         try (ClusterClient client = options.connect()) {
             EndOffsetProbe probe = new EndOffsetProbe(client, clock);
             ObservedLayout observed = ObservedLayout.read(client);
+            observed.layout().requireTopics(fixed, client);
             LoadSample sample = LoadSample.take(client, clock, probe, observed);
             CopyRateControl control = new CopyRateControl(limit == null ? HIGHEST_RATE : limit,
                     sample.latencyNanos());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
@@ -66,10 +67,11 @@ public final class ConfigChange {
         return changes;
     }
 
-    /** The cluster describes no setting that has no value for all brokers; an unknown one may be a secret. */
-    private static boolean isSecret(String name, @Nullable ConfigEntry entry) {
+    /** The cluster leaves out some settings that have no value. An unknown one of a broker may be a plug-in's secret. */
+    private boolean isSecret(String name, @Nullable ConfigEntry entry) {
         return entry != null ? entry.isSensitive()
-                : DynamicConfigKeys.BROKER.find(name).map(ConfigKey::isSecret).orElse(true);
+                : Stream.of(DynamicConfigKeys.values()).flatMap(keys -> keys.find(name).stream()).findFirst()
+                        .map(ConfigKey::isSecret).orElse(resource.type() == ConfigResource.Type.BROKER);
     }
 
     private String before(@Nullable ConfigEntry entry) {

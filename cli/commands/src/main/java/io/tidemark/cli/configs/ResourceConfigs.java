@@ -4,6 +4,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines.Key;
+import io.tidemark.common.admin.text.Wording;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -47,8 +48,8 @@ public final class ResourceConfigs {
         List<String> alive = clusterClient.brokers().stream().map(Node::idString).sorted().toList();
         if (!alive.contains(broker))
             throw new CommandException(
-                    "Broker " + broker + " is not running, so its settings are unavailable; running brokers: "
-                            + String.join(", ", alive));
+                    "Broker " + broker + " is not running, so its settings are unavailable; ask "
+                            + Wording.named("broker", alive) + " instead");
     }
 
     /** Reads all settings of several resources. */

@@ -49,6 +49,7 @@ final class MovePartitionCommand extends ConsoleCommand {
             throw usageError("--to must name each broker once");
         try (ClusterClient client = options.connect()) {
             ObservedLayout observed = ObservedLayout.read(client);
+            observed.layout().requireTopics(List.of(parts.group(1)), client);
             LayoutPartition now = observed.layout()
                     .partition(new TopicPartition(parts.group(1), Integer.parseInt(parts.group(2))));
             if (now == null)

@@ -3,6 +3,7 @@ package io.tidemark.cli.reassign;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.ObservedLayout;
 import io.tidemark.common.admin.plan.PlanFile;
 import io.tidemark.common.admin.plan.ReassignmentPlan;
@@ -33,8 +34,12 @@ final class PlanCommand extends ConsoleCommand {
     @Override
     public Integer call() throws CommandException {
         plan.check(spec.commandLine(), null);
-        ObservedLayout observed = options.query(ObservedLayout::read);
-        ReassignmentPlan planned = plan.plan(observed.layout(), null);
+        ObservedLayout observed;
+        ReassignmentPlan planned;
+        try (ClusterClient client = options.connect()) {
+            observed = ObservedLayout.read(client);
+            planned = plan.plan(observed.layout(), null, client);
+        }
         PlanReport report = new PlanReport(observed.layout(), planned);
         if (file != null)
             PlanFile.write(file, planned);

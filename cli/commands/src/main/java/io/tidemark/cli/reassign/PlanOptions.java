@@ -2,14 +2,18 @@ package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.LayoutBroker;
 import io.tidemark.common.admin.plan.PlanFile;
 import io.tidemark.common.admin.plan.PlanGoal;
 import io.tidemark.common.admin.plan.ReassignmentPlan;
 import io.tidemark.common.admin.plan.ReplicaLayout;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -48,8 +52,14 @@ final class PlanOptions {
     }
 
     /** Makes a plan for a layout: from a file, if there is one, else from the other options. */
-    ReassignmentPlan plan(ReplicaLayout layout, @Nullable Path file) throws CommandException {
-        return file == null ? goal(layout).plan(layout) : PlanFile.read(file, layout);
+    ReassignmentPlan plan(ReplicaLayout layout, @Nullable Path file, ClusterClient client) throws CommandException {
+        if (file == null) {
+            layout.requireTopics(topics, client);
+            return goal(layout).plan(layout);
+        }
+        Map<TopicPartition, List<Integer>> replicas = PlanFile.read(file);
+        layout.requireTopics(replicas.keySet().stream().map(TopicPartition::topic).toList(), client);
+        return PlanFile.plan(replicas, layout);
     }
 
     private PlanGoal goal(ReplicaLayout layout) throws CommandException {
@@ -74,6 +84,6 @@ final class PlanOptions {
                 throw new CommandException("Broker %d is not %s; start it, or leave it out of --brokers"
                         .formatted(id, broker == null ? "registered" : "running"));
         }
-        layout.requireKnown(without, topics);
+        layout.requireKnown(without);
     }
 }

@@ -5,6 +5,7 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.DeletionForecast;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.TopicPartitions;
@@ -62,13 +63,16 @@ final class DeleteRecordsCommand extends ConnectingCommand {
             LogOffsets offsets = new LogOffsets(clusterClient);
             List<Deletion> deletions = Deletion.of(offsets.earliest(partitions),
                     offsets.notBeyondEnd(before, partitions));
+            List<String> copies = DeletionForecast.of(clusterClient, List.of(clusterClient.topic(topic))).remainingCopies();
             if (!dryRun && !isSure)
                 throw new CommandException(
-                        "Nothing was deleted: %s of '%s' would be deleted permanently; add --yes to confirm"
-                                .formatted(total(deletions), topic));
+                        "Nothing was deleted: %s of '%s' would be deleted permanently; add --yes to confirm. %s"
+                                .formatted(total(deletions), topic, String.join(" ", copies)).strip());
             if (!dryRun)
                 RecordDeleter.delete(clusterClient, topic, deletions);
             print(deletions);
+            out().flush();
+            copies.forEach(err()::println);
         }
         return 0;
     }

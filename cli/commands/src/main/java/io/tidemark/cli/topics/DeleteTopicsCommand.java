@@ -5,10 +5,11 @@ import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
+import io.tidemark.common.admin.cluster.DeletionForecast;
 import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.text.ConsoleText;
-import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.id.RegistryTopic;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,12 +17,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,9 +50,10 @@ final class DeleteTopicsCommand extends ConnectingCommand {
             Map<String, TopicDescription> topics = new LinkedHashMap<>();
             for (String name : names)
                 topics.put(name, existing(clusterClient, name));
+            DeletionForecast forecast = DeletionForecast.of(clusterClient, topics.values());
             if (!isSure)
-                throw unconfirmed(clusterClient, topics.values());
-            delete(clusterClient, topics.values());
+                throw unconfirmed(clusterClient, topics.values(), forecast);
+            delete(clusterClient, topics.values(), forecast);
         }
         return 0;
     }
@@ -61,24 +63,23 @@ final class DeleteTopicsCommand extends ConnectingCommand {
         try {
             return clusterClient.topic(name, AclOperation.DELETE);
         } catch (CommandException e) {
-            if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
-                throw e;
-            String advice = DeletedTopicsClient.open(clusterClient).named(name).isEmpty()
-                    ? "; 'tidemark topics list' lists them"
-                    : ": it is deleted already, and still kept; 'tidemark topics purge " + name
-                            + "' erases it";
-            throw new CommandException("There is no topic '" + name + "'" + advice, e.getCause());
+            MissingTopic missing = MissingTopic.causing(e).orElseThrow(() -> e);
+            CommandException failure = missing.failure("'tidemark topics list' lists them");
+            throw missing.isDeleted() ? new CommandException(
+                    failure.getMessage() + "; 'tidemark topics purge " + name + "' erases it", missing) : failure;
         }
     }
 
     /** A topic that is refused, for example a protected one, does not hide that the others are deleted. */
-    private void delete(ClusterClient clusterClient, Collection<TopicDescription> topics)
+    private void delete(ClusterClient clusterClient, Collection<TopicDescription> topics, DeletionForecast forecast)
             throws CommandException {
         Map<String, KafkaFuture<Void>> results = clusterClient.admin().deleteTopics(names).topicNameValues();
         List<CommandException> failures = new ArrayList<>();
+        List<TopicDescription> deleted = new ArrayList<>();
         for (TopicDescription each : topics) {
             try {
                 clusterClient.await(Objects.requireNonNull(results.get(each.name())));
+                deleted.add(each);
                 if (purges)
                     DeletedTopicsClient.open(clusterClient).purgeDeleted(each);
                 out().println((purges ? "Deleted and purged '" : "Deleted '") + each.name() + "'");
@@ -86,22 +87,28 @@ final class DeleteTopicsCommand extends ConnectingCommand {
                 failures.add(e);
             }
         }
+        out().flush();
+        if (!deleted.isEmpty())
+            notes(forecast.only(deleted)).forEach(err()::println);
         if (!failures.isEmpty())
             throw failures.getFirst();
     }
 
-    private CommandException unconfirmed(ClusterClient clusterClient, Collection<TopicDescription> topics)
+    private List<String> notes(DeletionForecast forecast) {
+        return Stream.of(purges ? List.<String>of() : forecast.earlyPurges(), forecast.displaced(),
+                purges || forecast.losesAny() ? forecast.remainingCopies() : List.<String>of())
+                .flatMap(List::stream).toList();
+    }
+
+    private CommandException unconfirmed(ClusterClient clusterClient, Collection<TopicDescription> topics, DeletionForecast forecast)
             throws CommandException {
         List<TopicPartition> partitions = topics.stream().flatMap(each -> TopicPartitions.of(each).stream())
                 .toList();
         String records = records(clusterClient, partitions);
-        long keptMs = purges ? 0 : names.stream()
-                .mapToLong(DeletedTopicsClient.open(clusterClient)::retentionMs).min().orElse(0);
         return new CommandException(
-                "Nothing was deleted: '%s' would be deleted %s, with %s; add --yes to confirm".formatted(
-                        String.join("', '", names),
-                        keptMs == 0 ? "permanently" : "and kept for up to " + Wording.duration(keptMs),
-                        records + consequence()));
+                "Nothing was deleted: '%s' would be deleted %s, with %s; add --yes to confirm. %s".formatted(
+                        String.join("', '", names), purges ? "permanently" : forecast.manner(),
+                        records + consequence(), String.join(" ", notes(forecast))).strip());
     }
 
     private String consequence() {

@@ -10,6 +10,7 @@ import io.tidemark.common.admin.cluster.TopicSummary;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.Table;
+import io.tidemark.common.admin.text.Wording;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -54,14 +55,14 @@ final class ListTopicsCommand extends ConnectingCommand {
         MetadataFreshness freshness;
         try (ClusterClient clusterClient = options.connect()) {
             freshness = clusterClient.checkFreshness();
-            topics = DeletedTopicsClient.open(clusterClient).all();
+            topics = DeletedTopicsClient.open(clusterClient).allWithSizes();
         }
         if (json) {
             topics.forEach(new JsonLines(out())::write);
         } else {
-            Table table = new Table("TOPIC", "ID", "PARTITIONS", "DELETED", "KEPT UNTIL", "NAME");
+            Table table = new Table("TOPIC", "ID", "PARTITIONS", "SIZE", "DELETED", "KEPT UNTIL", "NAME");
             topics.forEach(
-                    each -> table.row(each.topic(), each.id(), each.partitions(), time(each.deletedAtMs()),
+                    each -> table.row(each.topic(), each.id(), each.partitions(), each.size(Wording::bytes), time(each.deletedAtMs()),
                             time(each.keptUntilMs()), each.nameTaken() ? "taken" : "free"));
             table.print(out(), "");
             out().println(topics.isEmpty() ? "No deleted topics"

@@ -5,6 +5,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicSummary;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
+import io.tidemark.common.admin.cluster.DeletionForecast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,12 +39,15 @@ final class PurgeTopicCommand extends ConnectingCommand {
             DeletedTopicsClient deleted = DeletedTopicsClient.open(cluster);
             List<DeletedTopicSummary> topics = all && !deleted.named(name).isEmpty() ? deleted.named(name)
                     : List.of(deleted.find(name, id));
+            List<String> copies = DeletionForecast.ofDeleted(cluster, topics).remainingCopies();
             boolean purges = isSure && !isDryRun;
             for (DeletedTopicSummary each : topics) {
                 if (purges)
                     deleted.purge(name, each.id());
                 out().println((purges ? "Purged '" : "Would purge '") + name + "' with id " + each.id());
             }
+            out().flush();
+            copies.forEach(err()::println);
         }
         if (!isSure && !isDryRun)
             throw new CommandException("Nothing was purged: a purge cannot be undone; add --yes to confirm");

@@ -53,6 +53,13 @@ class ConfigChangeTest {
     }
 
     @Test
+    void aKeyThatTheClusterDoesNotListIsShownUnlessItIsASecret() {
+        assertThat(new ConfigChange(new ConfigResource(ConfigResource.Type.TOPIC, "t"),
+                Map.of("deletion.protection.enable", "true", "min.acks", "all", "ssl.key.password", "x"), List.of())
+                .changes(Map.of())).extracting(Changed::after).containsExactly("true", "all", "(hidden)");
+    }
+
+    @Test
     void ofAllBrokersOnlyKnownSettingsAreNotSecret() {
         assertThat(new ConfigChange(ALL_BROKERS, Map.of("log.cleaner.threads", "2", "my.plugin", "x"),
                 List.of()).changes(Map.of())).containsExactly(

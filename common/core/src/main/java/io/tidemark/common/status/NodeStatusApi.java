@@ -34,6 +34,9 @@ public final class NodeStatusApi {
     /** The same for a request that is not about a mirror: some hundred names of topics. */
     public static final int MAX_STATUS_REQUEST_BYTES = 64 << 10;
 
+    /** The maximum number of topics whose deletion a broker forecasts; their ids fit into one request. */
+    public static final int MAX_OUTLOOK_TOPICS = 2_000;
+
     /** The maximum number of partitions in a response. */
     public static final int MAX_PARTITIONS = 1_000;
 

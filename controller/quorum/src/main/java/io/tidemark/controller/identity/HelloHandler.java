@@ -107,7 +107,8 @@ public final class HelloHandler {
             return Optional.empty();
         return Optional
                 .of(("Controller %d belongs to a former quorum, which recovery %d has replaced: stop it, move"
-                        + " its __cluster_metadata-0 out of its directories, and add it as a new voter.")
+                        + " its __cluster_metadata-0 out of its directories, start it, and run 'tidemark quorum remove'"
+                        + " if it is still a voter, then 'tidemark quorum add'.")
                         .formatted(recoveryId < self.recoveryId() ? nodeId : self.nodeId(),
                                 Math.max(recoveryId, self.recoveryId())));
     }

@@ -165,16 +165,25 @@ public final class KeptLogs {
             offsets.write(disk, log.directory());
     }
 
+    /** Returns the size that an open log would have once it is kept. Reads its files, since the log belongs to a shard. */
+    public long bytesIfKept(TopicPartition partition, LogDirectory directory) throws IOException {
+        return segmentBytes(directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString()));
+    }
+
+    private long segmentBytes(Path log) throws IOException {
+        long bytes = 0;
+        for (Path segment : segments(log))
+            bytes += disk.size(segment);
+        return bytes;
+    }
+
     private List<Path> segments(Path log) throws IOException {
         return disk.names(log).stream().filter(name -> name.endsWith(".log")).map(log::resolve).toList();
     }
 
     /** Of two logs of a partition nothing shows which one is current, so both become strays. */
     private void add(LogDirectory directory, PartitionDirectoryName name) throws IOException {
-        long bytes = 0;
-        for (Path segment : segments(directory.path().resolve(name.toString())))
-            bytes += disk.size(segment);
-        KeptLog added = new KeptLog(directory, name, bytes);
+        KeptLog added = new KeptLog(directory, name, segmentBytes(directory.path().resolve(name.toString())));
         KeptLog other = take(new TopicIdPartition(name.keptTopicId(), name.topicPartition()));
         if (other == null)
             logs.computeIfAbsent(name.keptTopicId(), _ -> new ConcurrentHashMap<>())

@@ -12,6 +12,7 @@ import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.DeletedTopicSummary;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
+import io.tidemark.common.admin.cluster.DeletionForecast;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,20 +23,19 @@ public final class DeletedTopicPages {
 
     public record UndeleteTopicForm(DeletedTopicSummary topic) implements View {}
 
-    public record PurgeTopicForm(DeletedTopicSummary topic) implements View {}
+    public record PurgeTopicForm(DeletedTopicSummary topic, List<String> copies) implements View {}
 
     private DeletedTopicPages() {}
 
     static void addTo(Routes routes) {
         routes.page("topics-deleted", visit -> new FullPage(MenuItem.TOPICS, "Deleted topics",
                 new DeletedTopicList(
-                        Paged.byName(visit, DeletedTopicsClient.open(visit.cluster()).all().reversed(),
+                        Paged.byName(visit, DeletedTopicsClient.open(visit.cluster()).allWithSizes().reversed(),
                                 DeletedTopicSummary::topic))));
         routes.page("topic-undelete", visit -> new FullPage(MenuItem.TOPICS, "Undelete topic",
                 new UndeleteTopicForm(find(visit))));
         routes.action("topic-undelete", DeletedTopicPages::undelete);
-        routes.page("topic-purge", visit -> new FullPage(MenuItem.TOPICS, "Purge topic",
-                new PurgeTopicForm(find(visit))));
+        routes.page("topic-purge", DeletedTopicPages::previewPurge);
         routes.action("topic-purge", DeletedTopicPages::purge);
     }
 
@@ -49,6 +49,12 @@ public final class DeletedTopicPages {
         sentences.addAll(DeletedTopicsClient.open(visit.cluster())
                 .undelete(visit.require("name"), visit.require("id"), name, false));
         return new SeeOther(Href.topic(name), String.join(". ", sentences));
+    }
+
+    private static PageResult previewPurge(Visit visit) throws CommandException {
+        DeletedTopicSummary topic = find(visit);
+        return new FullPage(MenuItem.TOPICS, "Purge topic", new PurgeTopicForm(topic,
+                DeletionForecast.ofDeleted(visit.cluster(), List.of(topic)).remainingCopies()));
     }
 
     private static PageResult purge(Visit visit) throws CommandException {

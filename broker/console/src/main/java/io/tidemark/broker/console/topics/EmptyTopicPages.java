@@ -10,6 +10,7 @@ import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.DeletionForecast;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.records.Deletion;
@@ -28,7 +29,7 @@ public final class EmptyTopicPages {
     private static final Pattern OFFSET = Pattern.compile("\\d{1,18}");
 
     /** Has a deletion for each partition, in their order. */
-    public record EmptyTopicForm(TopicDescription topic, List<Deletion> deletions) implements View {
+    public record EmptyTopicForm(TopicDescription topic, List<Deletion> deletions, List<String> copies) implements View {
         public String ends() {
             return deletions.stream().map(each -> Long.toString(each.before()))
                     .collect(Collectors.joining(","));
@@ -58,7 +59,8 @@ public final class EmptyTopicPages {
         LogOffsets offsets = new LogOffsets(visit.cluster());
         return new FullPage(MenuItem.TOPICS, "Empty topic",
                 new EmptyTopicForm(topic,
-                        Deletion.of(offsets.earliest(partitions), offsets.latest(partitions))));
+                        Deletion.of(offsets.earliest(partitions), offsets.latest(partitions)),
+                        DeletionForecast.of(visit.cluster(), List.of(topic)).remainingCopies()));
     }
 
     private static PageResult empty(Visit visit) throws CommandException {
@@ -69,7 +71,7 @@ public final class EmptyTopicPages {
                     "Nothing was deleted: the topic has been created again since this page was loaded");
         Map<TopicPartition, Long> ends = ends(topic, visit.require("ends"));
         EmptyTopicForm done = new EmptyTopicForm(topic,
-                Deletion.of(new LogOffsets(visit.cluster()).earliest(List.copyOf(ends.keySet())), ends));
+                Deletion.of(new LogOffsets(visit.cluster()).earliest(List.copyOf(ends.keySet())), ends), List.of());
         visit.audit("empties topic " + topic.name() + " of " + done.total());
         RecordDeleter.delete(visit.cluster(), topic.name(), done.deletions());
         return new SeeOther(Href.topic(topic.name()), "Deleted " + done.total() + " of " + topic.name());

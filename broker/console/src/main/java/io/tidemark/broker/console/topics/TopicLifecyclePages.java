@@ -11,8 +11,10 @@ import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
+import io.tidemark.common.admin.cluster.DeletionForecast;
 import io.tidemark.common.admin.cluster.TopicLogs;
 import io.tidemark.common.admin.cluster.TopicLogs.LogTotals;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,11 @@ public final class TopicLifecyclePages {
 
     public record AddPartitionsForm(TopicDescription topic) implements View {}
 
-    public record DeleteTopicForm(TopicDescription topic, LogTotals totals, long keptMs) implements View {}
+    public record DeleteTopicForm(TopicDescription topic, LogTotals totals, DeletionForecast forecast) implements View {
+        public long keptMs() {
+            return forecast.keptMs(topic.topicId());
+        }
+    }
 
     private TopicLifecyclePages() {}
 
@@ -77,7 +83,7 @@ public final class TopicLifecyclePages {
         TopicDescription topic = visit.cluster().topic(visit.require("name"), AclOperation.DELETE);
         return new FullPage(MenuItem.TOPICS, "Delete topic",
                 new DeleteTopicForm(topic, TopicLogs.read(visit.cluster(), List.of(topic)).totals(topic),
-                        DeletedTopicsClient.open(visit.cluster()).retentionMs(topic.name())));
+                        DeletionForecast.of(visit.cluster(), List.of(topic))));
     }
 
     /** Deletes the topic that was shown, and not one that has taken its name since. */
@@ -88,10 +94,14 @@ public final class TopicLifecyclePages {
         if (!topic.topicId().toString().equals(visit.require("id")))
             throw new CommandException(
                     "Nothing was deleted: the topic has been created again since this page was loaded");
+        // The disks may have filled since the form was shown.
+        List<String> sentences = new ArrayList<>(List.of("Deleted " + topic.name()));
+        if (!visit.flag("purge"))
+            sentences.addAll(DeletionForecast.of(cluster, List.of(topic)).earlyPurges());
         cluster.await(
                 cluster.admin().deleteTopics(TopicCollection.ofTopicIds(List.of(topic.topicId()))).all());
         if (visit.flag("purge"))
             DeletedTopicsClient.open(cluster).purgeDeleted(topic);
-        return new SeeOther(Href.to("topics"), "Deleted " + topic.name());
+        return new SeeOther(Href.to("topics"), String.join(". ", sentences));
     }
 }

@@ -6,12 +6,14 @@ import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.status.NodeStatusApi;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Runs the handler of each call on a pool. Safe on any thread. */
 public final class ConsoleApplication {
@@ -67,9 +69,22 @@ public final class ConsoleApplication {
         if (isChange && setup.isReadOnly())
             return renderer.failure(new PageFailure(403, "This console is read-only (console.read.only)"));
         try (Visit visit = new Visit(call, setup, clients)) {
-            return renderer.reply(handler.handle(visit));
+            return renderer.reply(handle(handler, visit));
         } catch (CommandException | KafkaException e) {
             return renderer.failure(PageFailure.of(e, isChange));
+        }
+    }
+
+    /** Adds the advice for a missing topic where a page has sent its request without describing the topic first. */
+    private static PageResult handle(Routes.PageHandler handler, Visit visit) throws CommandException {
+        try {
+            return handler.handle(visit);
+        } catch (CommandException e) {
+            
+            if (e.getCause() instanceof UnknownTopicOrPartitionException && MissingTopic.causing(e).isEmpty()
+                    && visit.here().route().startsWith("topic") )
+                visit.cluster().topic(visit.require("name"));
+            throw e;
         }
     }
 

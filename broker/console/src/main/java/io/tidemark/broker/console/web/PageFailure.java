@@ -1,8 +1,10 @@
 package io.tidemark.broker.console.web;
 
 import io.tidemark.broker.console.link.LinkRefusal;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.text.Printable;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -10,9 +12,13 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Why a page cannot be shown, or an action has failed. */
-public record PageFailure(int status, String message) implements View {
+public record PageFailure(int status, String message, Optional<MissingTopic> missingTopic) implements View {
     private static final int MAX_CAUSES = 10;
     private static final int MAX_MESSAGE_CHARS = 2_000;
+
+    PageFailure(int status, String message) {
+        this(status, message, Optional.empty());
+    }
 
     static PageFailure of(Exception failure, boolean isChange) {
         String message = Printable.of(String.valueOf(failure.getMessage()), MAX_MESSAGE_CHARS);
@@ -24,7 +30,7 @@ public record PageFailure(int status, String message) implements View {
                 return new PageFailure(403, message);
             if (cause instanceof UnknownTopicOrPartitionException
                     || cause instanceof GroupIdNotFoundException)
-                return new PageFailure(404, message);
+                return new PageFailure(404, message, MissingTopic.causing(failure));
             if (cause instanceof TimeoutException)
                 return new PageFailure(504,
                         "The cluster did not answer in time, or a quota delays this user; the overview shows its state"

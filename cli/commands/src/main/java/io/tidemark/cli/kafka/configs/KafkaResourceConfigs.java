@@ -3,6 +3,7 @@ package io.tidemark.cli.kafka.configs;
 import io.tidemark.cli.configs.ConfigChange;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -63,6 +64,8 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
                 || (type == EntityType.TOPICS && clusterClient.usesControllers()))
             return;
         Collection<String> names = names();
+        if (type == EntityType.TOPICS && !names.contains(name))
+            throw MissingTopic.lookUp(clusterClient, name).failure("'kafka-topics.sh --list' lists them");
         if (!names.contains(name))
             throw new CommandException("There is no %s '%s'; there are: %s".formatted(type.singular(), name,
                     names.stream().filter(each -> !each.isEmpty()).limit(MAX_NAMES)

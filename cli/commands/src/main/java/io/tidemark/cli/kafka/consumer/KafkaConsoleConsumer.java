@@ -12,6 +12,7 @@ import io.tidemark.cli.kafka.ToolProperties;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.port.SystemClock;
@@ -36,7 +37,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.SerializationException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -197,9 +197,9 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
             return TopicPartitions.read(clusterClient, topic,
                     partition == null ? List.of() : List.of(partition), AclOperation.READ);
         } catch (CommandException e) {
-            if (partition != null || !(e.getCause() instanceof UnknownTopicOrPartitionException))
+            if (partition != null)
                 throw e;
-            err().println("There is no topic '" + topic + "' yet; waiting for it");
+            err().println(MissingTopic.causing(e).orElseThrow(() -> e).notice("waiting for it"));
             return List.of();
         }
     }

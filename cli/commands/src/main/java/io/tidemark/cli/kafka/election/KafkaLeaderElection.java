@@ -5,6 +5,8 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
@@ -18,6 +20,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -57,12 +60,18 @@ public final class KafkaLeaderElection extends ConnectingCommand implements Opti
     public Integer call() throws CommandException {
         Set<TopicPartition> partitions = partitions();
         Map<TopicPartition, Optional<Throwable>> outcomes = new TreeMap<>(TopicPartitions.BY_NAME);
-        outcomes.putAll(options
-                .change(client -> client.await(client.admin().electLeaders(type, partitions).partitions())));
+        String advice;
+        try (ClusterClient client = options.connectForChange()) {
+            outcomes.putAll(client.await(client.admin().electLeaders(type, partitions).partitions()));
+            advice = outcomes.entrySet().stream()
+                    .filter(each -> each.getValue().orElse(null) instanceof UnknownTopicOrPartitionException).findFirst()
+                    .map(each -> MissingTopic.lookUp(client, each.getKey().topic())).filter(each -> !each.advice().isEmpty())
+                    .map(each -> ". " + each.getMessage() + each.advice()).orElse("");
+        }
         print(outcomes);
         long failed = outcomes.values().stream().filter(KafkaLeaderElection::hasFailed).count();
         if (failed > 0)
-            throw new CommandException(failed + " replica(s) could not be elected; the lines above say why");
+            throw new CommandException(failed + " replica(s) could not be elected; the lines above say why" + advice);
         return 0;
     }
 

@@ -11,6 +11,7 @@ import io.tidemark.cli.produce.RecordSender;
 import io.tidemark.cli.produce.TopicLimits;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.records.MalformedLine;
 import io.tidemark.common.text.LineReader;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,9 +77,7 @@ public final class KafkaConsoleProducer extends ConnectingCommand implements Opt
         try {
             return TopicLimits.read(clusterClient, topic);
         } catch (CommandException e) {
-            if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
-                throw e;
-            err().println("There is no topic '" + topic + "' yet; the first record may create it");
+            err().println(MissingTopic.causing(e).orElseThrow(() -> e).notice("the first record may create it"));
             return TopicLimits.UNKNOWN;
         }
     }

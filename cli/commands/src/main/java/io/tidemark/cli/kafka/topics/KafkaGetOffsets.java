@@ -6,6 +6,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.AvailableOffsets;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -48,7 +50,8 @@ public final class KafkaGetOffsets extends ConnectingCommand {
         try (ClusterClient client = options.connect()) {
             List<TopicPartition> partitions = select(client, rules);
             if (partitions.isEmpty())
-                throw new CommandException("Could not match any topic-partitions with the specified filters");
+                throw new CommandException("Could not match any topic-partitions with the specified filters"
+                        + (Topic.isValid(topic) ? MissingTopic.lookUp(client, topic).advice() : ""));
             AvailableOffsets found = new LogOffsets(client).available(partitions, wanted);
             for (TopicPartition each : partitions) {
                 long offset = found.offsets().getOrDefault(each, -1L);

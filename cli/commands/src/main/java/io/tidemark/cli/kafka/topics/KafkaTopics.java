@@ -6,6 +6,7 @@ import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.MissingTopic;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -223,8 +224,7 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
     private List<String> existing(ClusterClient clusterClient) throws CommandException {
         List<String> names = names(clusterClient);
         if (names.isEmpty() && topic != null && !ifExists)
-            throw new CommandException(
-                    "There is no topic '" + topic + "'; 'kafka-topics.sh --list' lists them");
+            throw MissingTopic.lookUp(clusterClient, topic).failure("'kafka-topics.sh --list' lists them");
         return names;
     }
 

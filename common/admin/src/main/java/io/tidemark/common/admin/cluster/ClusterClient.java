@@ -60,6 +60,7 @@ public final class ClusterClient implements AutoCloseable {
     private final ClientTransport transport;
     private final Admin admin;
     private final RequestedRight requested;
+    private final WrongPortWatch ports;
     private volatile @Nullable MetadataFreshness freshness;
 
     private ClusterClient(Map<String, Object> settings, String servers, ClientTransport transport,
@@ -70,6 +71,7 @@ public final class ClusterClient implements AutoCloseable {
         this.transport = transport;
         this.admin = admin;
         this.requested = requested;
+        ports = new WrongPortWatch(servers, settings, !(transport instanceof SocketTransport));
     }
 
     /** Connects to a cluster; the settings are those of Kafka's clients, with bootstrap servers or controllers. */
@@ -206,6 +208,7 @@ public final class ClusterClient implements AutoCloseable {
     /** Waits for a result. */
     public <T> T await(KafkaFuture<T> future) throws CommandException {
         try {
+            ports.awaitFirst(future);
             MetadataFreshness started = freshness;
             return started == null ? future.get() : getUnlessOld(future, started);
         } catch (ExecutionException e) {
@@ -255,6 +258,9 @@ public final class ClusterClient implements AutoCloseable {
         if (cause instanceof UnsupportedEndpointTypeException)
             return new CommandException("Controllers do not serve this request: use --bootstrap-server",
                     cause);
+        Optional<String> wrongPort = ports.explain(cause);
+        if (wrongPort.isPresent())
+            return new CommandException(wrongPort.get());
         if (cause instanceof TimeoutException && !usesControllers()) {
             try {
                 checkFreshness().requireForAnswer();
@@ -289,11 +295,14 @@ public final class ClusterClient implements AutoCloseable {
             return await(described).values().iterator().next();
         } catch (CommandException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException)
-                throw new CommandException(
-                        "There is no topic '" + name + "'; 'tidemark topics create " + name + "' creates it",
-                        e.getCause());
+                throw MissingTopic.lookUp(this, name).failure();
             throw e;
         }
+    }
+
+    /** Returns the failure of a command that has not found a topic, and has no use for a new one. */
+    public CommandException missingTopic(String name) {
+        return MissingTopic.lookUp(this, name).failure("'tidemark topics list' lists them");
     }
 
     /** Returns the running brokers. */

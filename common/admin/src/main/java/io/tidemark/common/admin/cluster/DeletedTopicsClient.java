@@ -2,13 +2,18 @@ package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.status.DeletedTopicDescription;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -82,14 +87,32 @@ public final class DeletedTopicsClient {
     }
 
     /** How long a topic of this name is kept after its deletion; 0 if it is not. */
-    public long retentionMs(String topic) {
+    private long retentionMs(String topic) {
         return Topic.isInternal(topic) ? 0 : listed.getRetentionMs();
     }
 
     /** The topics that the user may describe, the oldest deletion first. */
     public List<DeletedTopicSummary> all() {
-        return listed.getTopicsList().stream()
-                .map(each -> DeletedTopicSummary.of(each, listed.getRetentionMs())).toList();
+        return summaries(Map.of());
+    }
+
+    /** The same with their sizes, for which all brokers are asked. */
+    public List<DeletedTopicSummary> allWithSizes() throws CommandException {
+        if (listed.getTopicsCount() == 0)
+            return List.of();
+        Map<UuidValue, Map<Integer, Long>> sizes = new HashMap<>();
+        BrokerAnswers.ask(cluster, NodeStatusRequest.newBuilder()
+                .setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)), NodeStatusResponse::hasDeletedTopics)
+                .byBroker().forEach((id, answer) -> answer.getDeletedTopics().getTopicsList().stream()
+                        .filter(DeletedTopicDescription::hasLocalBytes)
+                        .forEach(each -> sizes.computeIfAbsent(each.getTopicId(), _ -> new HashMap<>())
+                                .put(id, each.getLocalBytes())));
+        return summaries(sizes);
+    }
+
+    private List<DeletedTopicSummary> summaries(Map<UuidValue, Map<Integer, Long>> sizes) {
+        return listed.getTopicsList().stream().map(each -> DeletedTopicSummary.of(each, listed.getRetentionMs(),
+                sizes.getOrDefault(each.getTopicId(), Map.of()))).toList();
     }
 
     public List<DeletedTopicSummary> named(String name) {
@@ -107,6 +130,8 @@ public final class DeletedTopicsClient {
                     + "': choose one with --id; 'tidemark topics list --deleted' shows them");
         throw new CommandException("There is no deleted topic '" + name + "'"
                 + (id == null ? "" : " with id " + id)
+                + MissingTopic.nearest(name, all().stream().map(DeletedTopicSummary::topic).toList())
+                        .map(MissingTopic::question).orElse("")
                 + (listed.getRetentionMs() > 0
                         ? "; 'tidemark topics list --deleted' shows those that are kept"
                         : ": a cluster keeps them from level 4 of metadata.version on, for deleted.topic.retention.ms"));

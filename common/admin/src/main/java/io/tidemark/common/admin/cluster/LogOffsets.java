@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -182,11 +183,21 @@ public final class LogOffsets {
             Map<TopicPartition, String> missing = missing(partitions);
             while (!missing.isEmpty()) {
                 CommandException failure = new CommandException(AvailableOffsets.describe(missing));
-                if (SystemClock.INSTANCE.monotonicNanos() - startNanos > LEADER_TIMEOUT.toNanos())
+                if (SystemClock.INSTANCE.monotonicNanos() - startNanos > LEADER_TIMEOUT.toNanos()) {
+                    requireTopics(missing.keySet());
                     throw failure;
+                }
                 RepeatableRequest.pause(RETRY_BACKOFF_MS, failure);
                 missing = missing(partitions);
             }
+        }
+
+        /** A missing topic has better advice than its partitions. */
+        private void requireTopics(Set<TopicPartition> partitions) throws CommandException {
+            Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
+            topics.removeAll(clusterClient.existingTopics(topics, null).keySet());
+            if (!topics.isEmpty())
+                throw clusterClient.missingTopic(topics.iterator().next());
         }
 
         /** Returns the partitions that have no leader now, each with the reason. */

@@ -160,7 +160,7 @@ public final class ClusterDiagnosis {
     /** Describes the controllers in one line. */
     public String controllerSummary() {
         return switch (cluster.quorum()) {
-            case Led led -> "%d is active, %d of %d are in contact, %s%s".formatted(led.leaderId(),
+            case Led led -> "node %d is active, %d of %d are in contact, %s%s".formatted(led.leaderId(),
                     controllersInContact(led), led.voters().size(),
                     controllersThatMayFail(led) == 0 ? "none may fail"
                             : controllersThatMayFail(led) + " may fail",
@@ -173,7 +173,7 @@ public final class ClusterDiagnosis {
     /** The voters that are behind; a few records are normal, since the log grows all the time. */
     private static String lags(Led led) {
         String behind = led.voters().stream().filter(each -> each.lag() > Member.NORMAL_LAG)
-                .map(each -> each.id() + " by " + ConsoleText.count(each.lag(), "record"))
+                .map(each -> "node " + each.id() + " by " + ConsoleText.count(each.lag(), "record"))
                 .collect(Collectors.joining(", "));
         return behind.isEmpty() ? "" : "; behind: " + behind;
     }

@@ -37,7 +37,7 @@ public final class BalanceInputs {
     public static BalanceInput of(ObservedLayout observed, LoadSample sample, Set<Integer> drained,
             Set<String> fixed)
             throws CommandException {
-        observed.layout().requireKnown(drained, fixed);
+        observed.layout().requireKnown(drained);
         List<BalanceBroker> brokers = new ArrayList<>();
         for (int id : observed.layout().brokerIds()) {
             LayoutBroker broker = observed.layout().broker(id);

@@ -56,11 +56,6 @@ public final class PlanFile {
         }
     }
 
-    /** Reads a file, and compares it with a layout: the plan has the partitions whose replicas differ. */
-    public static ReassignmentPlan read(Path file, ReplicaLayout layout) throws CommandException {
-        return plan(read(file), layout);
-    }
-
     /** Reads the new replicas of each partition from a file. */
     public static Map<TopicPartition, List<Integer>> read(Path file) throws CommandException {
         try {
@@ -76,7 +71,8 @@ public final class PlanFile {
         }
     }
 
-    private static ReassignmentPlan plan(Map<TopicPartition, List<Integer>> replicas, ReplicaLayout layout)
+    /** Compares the new replicas with a layout: the plan has the partitions whose replicas differ. */
+    public static ReassignmentPlan plan(Map<TopicPartition, List<Integer>> replicas, ReplicaLayout layout)
             throws CommandException {
         List<PlannedMove> moves = new ArrayList<>();
         for (Map.Entry<TopicPartition, List<Integer>> entry : replicas.entrySet()) {

@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.plan;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.Collection;
 import java.util.Comparator;
@@ -68,19 +69,22 @@ public final class ReplicaLayout {
         return partitions.get(id);
     }
 
-    /** Checks the brokers and topics that a command line names. */
-    public void requireKnown(Set<Integer> ids, Set<String> topics) throws CommandException {
+    /** Checks the brokers that a command line names. */
+    public void requireKnown(Set<Integer> ids) throws CommandException {
         for (int id : ids) {
             if (!brokerIds().contains(id))
                 throw new CommandException(
                         "There is no broker " + id + "; 'tidemark brokers list' lists them");
         }
+        }
+
+    /** Checks the topics that a command line or a file names. */
+    public void requireTopics(Collection<String> topics, ClusterClient client) throws CommandException {
         Set<String> known = partitions.keySet().stream().map(TopicPartition::topic)
                 .collect(Collectors.toSet());
         for (String topic : topics) {
             if (!known.contains(topic))
-                throw new CommandException(
-                        "There is no topic '" + topic + "'; 'tidemark topics list' lists them");
+                throw client.missingTopic(topic);
         }
     }
 }

@@ -30,7 +30,7 @@ class PlanFileTest {
         PlanFile.write(file, plan);
         assertThat(file).hasContent(
                 "{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[3,1]}]}\n");
-        assertThat(PlanFile.read(file, LAYOUT)).isEqualTo(plan);
+        assertThat(PlanFile.plan(PlanFile.read(file), LAYOUT)).isEqualTo(plan);
     }
 
     @Test
@@ -38,7 +38,7 @@ class PlanFileTest {
         Path file = directory.resolve("kafka.json");
         Files.writeString(file, "\uFEFF{\"version\":1, \"partitions\":[{\"topic\":\"orders\",\"partition\":0,"
                 + "\"replicas\":[1,2],\"log_dirs\":[\"any\",\"any\"]}]}");
-        assertThat(PlanFile.read(file, LAYOUT).moves()).isEmpty();
+        assertThat(PlanFile.plan(PlanFile.read(file), LAYOUT).moves()).isEmpty();
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.tidemark.controller.decision.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.DeletedTopicRules;
 import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KeptTopic;
@@ -227,7 +228,7 @@ class ChangeDeletedTopicTest {
 
     @Test
     void thePartitionsOfKeptTopicsAreBounded() {
-        image = ClusterImages.replayed(image, IntStream.range(1, TopicPurges.MAX_PARTITIONS)
+        image = ClusterImages.replayed(image, IntStream.range(1, DeletedTopicRules.MAX_PARTITIONS)
                 .mapToObj(each -> Events.created(Events.partition(id, each, 0))).toList());
         image = ClusterImages.withTopic(image.replay(Events.topicKept(id, 1)), "a", 0);
         delete("a");

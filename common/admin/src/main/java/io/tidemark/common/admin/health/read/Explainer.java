@@ -79,9 +79,9 @@ public final class Explainer {
                 HealthyFacts.topic(name, cluster));
     }
 
-    private static void requireTopic(String name, ObservedCluster cluster) throws CommandException {
+    private void requireTopic(String name, ObservedCluster cluster) throws CommandException {
         if (cluster.partitions().isEmpty())
-            throw new CommandException("There is no topic '" + name + "'; 'tidemark topics list' lists them");
+            throw clusterClient.missingTopic(name);
     }
 
     private Explanation partition(String name) throws CommandException {

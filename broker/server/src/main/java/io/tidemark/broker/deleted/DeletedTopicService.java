@@ -164,7 +164,8 @@ public final class DeletedTopicService implements BrokerService {
         DeletedTopicsResponse.Builder response = withRetention(image);
         KeptCopies copies = new KeptCopies(image, broker.config());
         for (KeptTopic each : image.deletions().kept()) {
-            DeletedTopicDescription.Builder topic = response.addTopicsBuilder().setTopic(each.name()).setTopicId(UuidValues.of(each.id()))
+            DeletedTopicDescription.Builder topic = response.addTopicsBuilder().setTopic(each.name())
+                    .setTopicId(UuidValues.of(each.id()))
                     .setPartitions(each.topic().partitions().size()).setDeletedAtMs(each.deletedAtMs())
                     .addAllBrokers(each.brokers()).setNameTaken(image.topics().topic(each.name()) != null)
                     .setEndangered(copies.dependsOn(each, leaving))

@@ -59,7 +59,8 @@ final class PurgeForecast {
         this.disk = disk;
         image = broker.images().get();
         settings = broker.images().settings();
-        rules = new DeletedTopicRules(settings.broker().currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS),
+        rules = new DeletedTopicRules(
+                settings.broker().currentValue(ReplicationKeys.DELETED_TOPIC_RETENTION_MS),
                 settings.broker().currentValue(ReplicationKeys.DELETED_TOPIC_MAX_COUNT));
     }
 
@@ -96,7 +97,8 @@ final class PurgeForecast {
         return TopicOutlook.newBuilder().setTopic(topic.name()).setTopicId(UuidValues.of(topic.id()))
                 .setInBackup(node.get(BackupKeys.BACKUP_URL).isPresent() && !Topic.isInternal(topic.name()))
                 .setExcludedFromBackup(
-                        ClientPattern.compile(node.get(BackupKeys.BACKUP_EXCLUDE_TOPICS)).matches(topic.name()))
+                        ClientPattern.compile(node.get(BackupKeys.BACKUP_EXCLUDE_TOPICS))
+                                .matches(topic.name()))
                 .setTieredInBucket(config.get(TopicKeys.REMOTE_STORAGE_ENABLE)
                         && isBucket(node.get(RemoteStorageKeys.REMOTE_LOG_STORAGE_URL)));
     }
@@ -123,7 +125,8 @@ final class PurgeForecast {
     }
 
     private List<TopicPartition> logs(TopicImage topic, LogDirectory directory) {
-        return IntStream.range(0, topic.partitions().size()).mapToObj(each -> new TopicPartition(topic.name(), each))
+        return IntStream.range(0, topic.partitions().size())
+                .mapToObj(each -> new TopicPartition(topic.name(), each))
                 .filter(each -> directory.equals(store.directoryOf(each)))
                 .toList();
     }

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ class PurgeForecastTest {
     Path root;
 
     private final List<BrokerContext> contexts = new ArrayList<>();
+    @SuppressWarnings("NullAway.Init") // Each test starts it with its own settings.
     private TestBroker broker;
 
     private void start(String... lines) throws Exception {
@@ -50,7 +52,8 @@ class PurgeForecastTest {
     }
 
     private void setLevel(int level) {
-        broker.images.set(broker.images.get().replay(Events.featureLevel(KnownFeatures.METADATA_VERSION, level)));
+        broker.images
+                .set(broker.images.get().replay(Events.featureLevel(KnownFeatures.METADATA_VERSION, level)));
     }
 
     private DeletionOutlook forecast(Optional<StateKind> scarceBudget, Uuid... ids) {
@@ -67,7 +70,8 @@ class PurgeForecastTest {
         start();
         Uuid id = broker.topic("t", 1);
         assertThat(of(id).getNotKeptBecause() + of(id).getAtRiskBecause()).isEmpty();
-        assertThat(forecast(Optional.of(StateKind.OFFSETS), id).getTopics(0).getAtRiskBecause()).contains("memory budget");
+        assertThat(forecast(Optional.of(StateKind.OFFSETS), id).getTopics(0).getAtRiskBecause())
+                .contains("memory budget");
 
         broker.setOnBrokers("deleted.topic.retention.ms", "0");
         assertThat(of(id).getNotKeptBecause()).isEqualTo("deleted.topic.retention.ms is 0");
@@ -80,7 +84,8 @@ class PurgeForecastTest {
         start();
         Uuid empty = broker.topic("empty", 1);
         Uuid filled = broker.topic("filled", 1);
-        Files.write(broker.store.log(new TopicPartition("filled", 0)).directory().resolve("00000000000000000100.log"), new byte[100]);
+        Files.write(Objects.requireNonNull(broker.store.log(new TopicPartition("filled", 0))).directory()
+                .resolve("00000000000000000100.log"), new byte[100]);
         for (LogDirectory each : broker.store.directories()) {
             each.space().reserve(OsDisk.INSTANCE.usableBytes(each.path()));
             each.space().look(0);
@@ -96,7 +101,8 @@ class PurgeForecastTest {
         Uuid first = broker.topic("first", 1);
         Uuid second = broker.topic("second", 1);
         Uuid old = new Uuid(7, 7);
-        broker.images.set(broker.images.get().replay(Events.topic(old, "old")).replay(Events.topicKept(old, 1)));
+        broker.images
+                .set(broker.images.get().replay(Events.topic(old, "old")).replay(Events.topicKept(old, 1)));
 
         DeletionOutlook outlook = forecast(Optional.empty(), first, second);
 
@@ -108,7 +114,8 @@ class PurgeForecastTest {
     @Test
     void copiesAreReportedForExistingAndDeletedTopicsUpToALimit() throws Exception {
         start("backup.url=s3://bucket/a", "backup.exclude.topics=t1");
-        Uuid[] ids = IntStream.rangeClosed(1, 3 * NodeStatusApi.MAX_OUTLOOK_TOPICS).mapToObj(each -> new Uuid(7, each)).toArray(Uuid[]::new);
+        Uuid[] ids = IntStream.rangeClosed(1, 3 * NodeStatusApi.MAX_OUTLOOK_TOPICS)
+                .mapToObj(each -> new Uuid(7, each)).toArray(Uuid[]::new);
         ClusterImage image = broker.images.get();
         for (Uuid each : ids)
             image = image.replay(Events.topic(each, "t" + each.getLeastSignificantBits()));
@@ -116,8 +123,10 @@ class PurgeForecastTest {
 
         DeletionOutlook outlook = forecast(Optional.empty(), ids);
 
-        assertThat(outlook.getTopicsList()).hasSize(NodeStatusApi.MAX_OUTLOOK_TOPICS).allMatch(TopicOutlook::getInBackup)
-                .filteredOn(TopicOutlook::getExcludedFromBackup).extracting(TopicOutlook::getTopic).containsExactly("t1");
+        assertThat(outlook.getTopicsList()).hasSize(NodeStatusApi.MAX_OUTLOOK_TOPICS)
+                .allMatch(TopicOutlook::getInBackup)
+                .filteredOn(TopicOutlook::getExcludedFromBackup).extracting(TopicOutlook::getTopic)
+                .containsExactly("t1");
         assertThat(outlook.getBackupInBucket()).isTrue();
         assertThat(outlook.getBackupRetentionMs()).isEqualTo(Duration.ofDays(7).toMillis());
     }

@@ -107,8 +107,8 @@ public final class HelloHandler {
             return Optional.empty();
         return Optional
                 .of(("Controller %d belongs to a former quorum, which recovery %d has replaced: stop it, move"
-                        + " its __cluster_metadata-0 out of its directories, start it, and run 'tidemark quorum remove'"
-                        + " if it is still a voter, then 'tidemark quorum add'.")
+                        + " its __cluster_metadata-0 out of its directories, run 'tidemark quorum remove' if it is"
+                        + " still a voter, start it, and run 'tidemark quorum add'.")
                         .formatted(recoveryId < self.recoveryId() ? nodeId : self.nodeId(),
                                 Math.max(recoveryId, self.recoveryId())));
     }

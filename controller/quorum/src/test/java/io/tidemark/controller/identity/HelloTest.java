@@ -138,7 +138,8 @@ class HelloTest {
         ControllerHandshake caller = new ControllerHandshake(recovered, new KnownControllers(), () -> IMAGE);
 
         assertThat(handler.handle(hello(2, DIRECTORY_2, "ours"), IMAGE, ACTIVE).getRefusal())
-                .contains("Controller 2 belongs to a former quorum", "77");
+                .contains("Controller 2 belongs to a former quorum", "77")
+                .containsSubsequence("quorum remove", "start it", "quorum add");
         requireRefused(caller.hello(), "Controller 1 belongs to a former quorum");
         assertThat(caller.rejectionReason("an earlier release", answer(hello(3, new Uuid(3, 3), "ours"))))
                 .contains("Controller 1 belongs to a former quorum");

@@ -30,7 +30,8 @@ public final class DeletedTopicPages {
     static void addTo(Routes routes) {
         routes.page("topics-deleted", visit -> new FullPage(MenuItem.TOPICS, "Deleted topics",
                 new DeletedTopicList(
-                        Paged.byName(visit, DeletedTopicsClient.open(visit.cluster()).allWithSizes().reversed(),
+                        Paged.byName(visit,
+                                DeletedTopicsClient.open(visit.cluster()).allWithSizes().reversed(),
                                 DeletedTopicSummary::topic))));
         routes.page("topic-undelete", visit -> new FullPage(MenuItem.TOPICS, "Undelete topic",
                 new UndeleteTopicForm(find(visit))));

@@ -29,7 +29,8 @@ public final class EmptyTopicPages {
     private static final Pattern OFFSET = Pattern.compile("\\d{1,18}");
 
     /** Has a deletion for each partition, in their order. */
-    public record EmptyTopicForm(TopicDescription topic, List<Deletion> deletions, List<String> copies) implements View {
+    public record EmptyTopicForm(TopicDescription topic, List<Deletion> deletions,
+            List<String> copies) implements View {
         public String ends() {
             return deletions.stream().map(each -> Long.toString(each.before()))
                     .collect(Collectors.joining(","));
@@ -71,7 +72,8 @@ public final class EmptyTopicPages {
                     "Nothing was deleted: the topic has been created again since this page was loaded");
         Map<TopicPartition, Long> ends = ends(topic, visit.require("ends"));
         EmptyTopicForm done = new EmptyTopicForm(topic,
-                Deletion.of(new LogOffsets(visit.cluster()).earliest(List.copyOf(ends.keySet())), ends), List.of());
+                Deletion.of(new LogOffsets(visit.cluster()).earliest(List.copyOf(ends.keySet())), ends),
+                List.of());
         visit.audit("empties topic " + topic.name() + " of " + done.total());
         RecordDeleter.delete(visit.cluster(), topic.name(), done.deletions());
         return new SeeOther(Href.topic(topic.name()), "Deleted " + done.total() + " of " + topic.name());

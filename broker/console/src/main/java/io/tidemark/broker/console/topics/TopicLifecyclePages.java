@@ -30,7 +30,8 @@ public final class TopicLifecyclePages {
 
     public record AddPartitionsForm(TopicDescription topic) implements View {}
 
-    public record DeleteTopicForm(TopicDescription topic, LogTotals totals, DeletionForecast forecast) implements View {
+    public record DeleteTopicForm(TopicDescription topic, LogTotals totals,
+            DeletionForecast forecast) implements View {
         public long keptMs() {
             return forecast.keptMs(topic.topicId());
         }

@@ -80,9 +80,9 @@ public final class ConsoleApplication {
         try {
             return handler.handle(visit);
         } catch (CommandException e) {
-            
+
             if (e.getCause() instanceof UnknownTopicOrPartitionException && MissingTopic.causing(e).isEmpty()
-                    && visit.here().route().startsWith("topic") )
+                    && visit.here().route().startsWith("topic"))
                 visit.cluster().topic(visit.require("name"));
             throw e;
         }

@@ -87,8 +87,10 @@ public final class ApiVersionsClient implements AutoCloseable {
                 throw ClientErrors.toCommandException(servers, settings, e);
             }
         }
-        throw new CommandException(new ProtocolProbe(settings).mismatch(servers).orElse("No broker answers at " + servers
-                + "; it may be starting, or require security settings from --command-config"), failure);
+        throw new CommandException(
+                new ProtocolProbe(settings).mismatch(servers).orElse("No broker answers at " + servers
+                        + "; it may be starting, or require security settings from --command-config"),
+                failure);
     }
 
     private Collection<Node> brokersAt(Node server) throws IOException {

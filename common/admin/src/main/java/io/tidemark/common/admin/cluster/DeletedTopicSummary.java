@@ -25,11 +25,13 @@ public record DeletedTopicSummary(String topic, String id, int partitions, long 
                 topic.getPartitions(),
                 atMs, atMs + Math.min(retentionMs, Long.MAX_VALUE - atMs),
                 List.copyOf(topic.getBrokersList()), topic.getNameTaken(),
-                sizes.values().stream().reduce(Long::sum), sizes.keySet().containsAll(topic.getBrokersList()));
+                sizes.values().stream().reduce(Long::sum),
+                sizes.keySet().containsAll(topic.getBrokersList()));
     }
 
     /** Formats the size, such as "2.1 MB" or "at least 700.0 kB". */
     public String size(LongFunction<String> format) {
-        return diskBytes.map(bytes -> (diskBytesComplete ? "" : "at least ") + format.apply(bytes)).orElse("unknown");
+        return diskBytes.map(bytes -> (diskBytesComplete ? "" : "at least ") + format.apply(bytes))
+                .orElse("unknown");
     }
 }

@@ -102,7 +102,8 @@ public final class DeletedTopicsClient {
             return List.of();
         Map<UuidValue, Map<Integer, Long>> sizes = new HashMap<>();
         BrokerAnswers.ask(cluster, NodeStatusRequest.newBuilder()
-                .setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)), NodeStatusResponse::hasDeletedTopics)
+                .setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)),
+                NodeStatusResponse::hasDeletedTopics)
                 .byBroker().forEach((id, answer) -> answer.getDeletedTopics().getTopicsList().stream()
                         .filter(DeletedTopicDescription::hasLocalBytes)
                         .forEach(each -> sizes.computeIfAbsent(each.getTopicId(), _ -> new HashMap<>())
@@ -111,8 +112,10 @@ public final class DeletedTopicsClient {
     }
 
     private List<DeletedTopicSummary> summaries(Map<UuidValue, Map<Integer, Long>> sizes) {
-        return listed.getTopicsList().stream().map(each -> DeletedTopicSummary.of(each, listed.getRetentionMs(),
-                sizes.getOrDefault(each.getTopicId(), Map.of()))).toList();
+        return listed.getTopicsList().stream()
+                .map(each -> DeletedTopicSummary.of(each, listed.getRetentionMs(),
+                        sizes.getOrDefault(each.getTopicId(), Map.of())))
+                .toList();
     }
 
     public List<DeletedTopicSummary> named(String name) {

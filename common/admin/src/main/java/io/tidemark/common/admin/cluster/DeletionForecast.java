@@ -69,12 +69,21 @@ public final class DeletionForecast {
         return read(cluster, names);
     }
 
-    private static DeletionForecast read(ClusterClient cluster, Map<Uuid, String> topics) throws CommandException {
+    private static DeletionForecast read(ClusterClient cluster, Map<Uuid, String> topics)
+            throws CommandException {
         DeletedTopicsRequest.Builder request = DeletedTopicsRequest.newBuilder().setList(true);
         topics.keySet().stream().limit(NodeStatusApi.MAX_OUTLOOK_TOPICS)
                 .forEach(each -> request.addOutlookOf(UuidValues.of(each)));
-        return new DeletionForecast(topics, cluster.nodeStatusClient().ask(cluster.brokers(),
-                NodeStatusRequest.newBuilder().setDeletedTopics(request).build(), TIMEOUT));
+        try {
+            return new DeletionForecast(topics, cluster.nodeStatusClient().ask(cluster.brokers(),
+                    NodeStatusRequest.newBuilder().setDeletedTopics(request).build(), TIMEOUT));
+        } catch (CommandException e) {
+            if (Thread.currentThread().isInterrupted())
+                throw e;
+            // A deletion may be urgent, and needs no forecast.
+            return new DeletionForecast(topics, Map.of(Node.noNode(), new NodeStatusResult.NotAnswered(
+                    NodeStatusResult.Reason.DISCONNECTED, String.valueOf(e.getMessage()))));
+        }
     }
 
     /** Returns the forecast for those of the topics that the cluster has agreed to delete. */
@@ -105,8 +114,9 @@ public final class DeletionForecast {
 
     /** Returns for how long a topic can be undeleted at most; 0 if it is gone at once, or if no broker has told. */
     public long keptMs(Uuid topic) {
-        return Topic.isInternal(topics.get(topic)) || reason(topic, TopicOutlook::getNotKeptBecause).isPresent() ? 0
-                : answers.stream().mapToLong(DeletedTopicsResponse::getRetentionMs).min().orElse(0);
+        return Topic.isInternal(topics.get(topic))
+                || reason(topic, TopicOutlook::getNotKeptBecause).isPresent() ? 0
+                        : answers.stream().mapToLong(DeletedTopicsResponse::getRetentionMs).min().orElse(0);
     }
 
     /** Returns whether some topic cannot be undeleted. */
@@ -152,7 +162,8 @@ public final class DeletionForecast {
 
     /** Returns a sentence about the deleted topics that are purged to make room, if there are any. */
     public List<String> displaced() {
-        return answers.stream().map(DeletedTopicsResponse::getOutlook).filter(each -> each.getDisplacedTotal() > 0)
+        return answers.stream().map(DeletedTopicsResponse::getOutlook)
+                .filter(each -> each.getDisplacedTotal() > 0)
                 .max(Comparator.comparingInt(DeletionOutlook::getDisplacedTotal))
                 .map(each -> "To make room, the cluster permanently purges "
                         + ConsoleText.count(each.getDisplacedTotal(), "older deleted topic")
@@ -165,9 +176,11 @@ public final class DeletionForecast {
 
     /** Returns sentences about the stores that keep records after they are erased from the cluster. */
     public List<String> remainingCopies() {
-        List<TopicOutlook> all = topics.keySet().stream().flatMap(each -> outlooks.getOrDefault(each, List.of()).stream()).toList();
+        List<TopicOutlook> all = topics.keySet().stream()
+                .flatMap(each -> outlooks.getOrDefault(each, List.of()).stream()).toList();
         if (all.isEmpty() && !unknownBrokers.isEmpty())
-            return List.of("The brokers have not reported whether a backup or a versioned bucket still holds the records.");
+            return List.of(
+                    "The brokers have not reported whether a backup or a versioned bucket still holds the records.");
         List<String> sentences = new ArrayList<>();
         List<TopicOutlook> saved = all.stream().filter(TopicOutlook::getInBackup).toList();
         answers.stream().map(DeletedTopicsResponse::getOutlook)
@@ -186,9 +199,11 @@ public final class DeletionForecast {
                 ? "Only restore points from before its entry in backup.exclude.topics can still hold the records"
                 : "The backup still holds the records that its restore points have copied")
                 + (retentionMs < 0 ? ", and these points never expire (backup.retention.ms is -1)."
-                        : ", until these points expire after " + Wording.duration(retentionMs) + " (backup.retention.ms).")));
+                        : ", until these points expire after " + Wording.duration(retentionMs)
+                                + " (backup.retention.ms).")));
         if (retentionMs >= 0 && backup.getBackupOnRequest())
-            sentences.add("Points expire only when a new one is made, which this cluster does only on request.");
+            sentences.add(
+                    "Points expire only when a new one is made, which this cluster does only on request.");
         if (retentionMs >= 0 && !isExcluded)
             sentences.add("Later points can share their objects, so to meet a deadline run"
                     + " 'tidemark backup create --full' once the records are gone.");

@@ -194,7 +194,8 @@ public final class LogOffsets {
 
         /** A missing topic has better advice than its partitions. */
         private void requireTopics(Set<TopicPartition> partitions) throws CommandException {
-            Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
+            Set<String> topics = partitions.stream().map(TopicPartition::topic)
+                    .collect(Collectors.toCollection(TreeSet::new));
             topics.removeAll(clusterClient.existingTopics(topics, null).keySet());
             if (!topics.isEmpty())
                 throw clusterClient.missingTopic(topics.iterator().next());

@@ -31,7 +31,8 @@ public final class MissingTopic extends UnknownTopicOrPartitionException {
         this.name = name;
         List<String> deletedNames = allDeleted.stream().map(DeletedTopicSummary::topic).toList();
         nearest = deletedNames.contains(name) ? null
-                : nearest(name, Stream.concat(existing.stream(), deletedNames.stream()).toList()).orElse(null);
+                : nearest(name, Stream.concat(existing.stream(), deletedNames.stream()).toList())
+                        .orElse(null);
         String meant = nearest == null ? name : nearest;
         deleted = existing.contains(meant) ? List.of()
                 : allDeleted.stream().filter(each -> each.topic().equals(meant)).toList();
@@ -61,7 +62,8 @@ public final class MissingTopic extends UnknownTopicOrPartitionException {
     static Optional<String> nearest(String name, List<String> names) {
         List<String> others = names.stream().filter(each -> !each.equals(name)).toList();
         return others.size() < names.size() ? Optional.empty()
-                : others.stream().filter(name::equalsIgnoreCase).sorted().findFirst().or(() -> NearestName.of(name, others));
+                : others.stream().filter(name::equalsIgnoreCase).sorted().findFirst()
+                        .or(() -> NearestName.of(name, others));
     }
 
     static String question(String nearest) {
@@ -89,9 +91,10 @@ public final class MissingTopic extends UnknownTopicOrPartitionException {
                 : "'tidemark topics list' lists them");
     }
 
-    /** @param otherwise the advice if no topic can be undeleted */
+    /** The same with other advice for the case that no topic can be undeleted. */
     public CommandException failure(String otherwise) {
-        return new CommandException(getMessage() + advice() + (deleted.isEmpty() ? "; " + otherwise : ""), this);
+        return new CommandException(getMessage() + advice() + (deleted.isEmpty() ? "; " + otherwise : ""),
+                this);
     }
 
     /** Returns the line of a command that goes on without the topic, and says how. */
@@ -101,10 +104,12 @@ public final class MissingTopic extends UnknownTopicOrPartitionException {
 
     /** Returns the nearest name and the way to undelete, as the end of a sentence; empty if there is neither. */
     public String advice() {
-        return (nearest == null ? "" : question(nearest)) + undeletable().map(topic -> (nearest == null ? ": it" : "; that one") + " was deleted, and "
-                + (deleted.size() == 1 ? command("undelete", topic.topic()) + " brings it back"
-                        : command("undelete --id=" + topic.id(), topic.topic()) + " brings back the last of "
-                                + deleted.size() + " with this name"))
+        return (nearest == null ? "" : question(nearest)) + undeletable()
+                .map(topic -> (nearest == null ? ": it" : "; that one") + " was deleted, and "
+                        + (deleted.size() == 1 ? command("undelete", topic.topic()) + " brings it back"
+                                : command("undelete --id=" + topic.id(), topic.topic())
+                                        + " brings back the last of "
+                                        + deleted.size() + " with this name"))
                 .orElse("");
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -51,10 +52,17 @@ final class ProtocolProbe {
 
     private final Map<String, Object> settings;
     private final boolean usesTls;
+    private final BooleanSupplier isAnswered;
 
     /** @param settings those of Kafka's clients */
     ProtocolProbe(Map<String, Object> settings) {
+        this(settings, () -> false);
+    }
+
+    /** @param isAnswered whether the client has got a response after all, which ends the probe */
+    ProtocolProbe(Map<String, Object> settings, BooleanSupplier isAnswered) {
         this.settings = settings;
+        this.isAnswered = isAnswered;
         usesTls = String.valueOf(settings.get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)).strip()
                 .toUpperCase(Locale.ROOT).endsWith("SSL");
     }
@@ -76,7 +84,7 @@ final class ProtocolProbe {
                 // Such as the IPv6 address of localhost; the other addresses decide.
             }
         }
-        return first;
+        return isAnswered.getAsBoolean() ? Optional.empty() : first;
     }
 
     private Optional<String> mismatch(InetSocketAddress address) throws ConnectException {
@@ -88,8 +96,9 @@ final class ProtocolProbe {
             found = ask(address, false, clientHello()) == PortProtocol.TLS ? PortProtocol.TLS
                     : usesTls ? detect(address, false) : found;
         return Optional.ofNullable(switch (found) {
-            case KAFKA -> "does not speak TLS, but security.protocol asks for it; use PLAINTEXT or SASL_PLAINTEXT"
-                    + " in --command-config, or the address of a listener with TLS";
+            case KAFKA ->
+                "does not speak TLS, but security.protocol asks for it; use PLAINTEXT or SASL_PLAINTEXT"
+                        + " in --command-config, or the address of a listener with TLS";
             case TLS -> usesTls ? null : "speaks TLS; set security.protocol to SSL or SASL_SSL in a file for"
                     + " --command-config, unless it is an HTTPS port such as the console's";
             case HTTP -> "speaks " + (isEncrypted ? "HTTPS" : "HTTP")
@@ -106,12 +115,16 @@ final class ProtocolProbe {
             return found;
         PortProtocol byHttp = ask(address, overTls, get("/metrics"));
         // A server that has every path is not a metrics port.
-        if (byHttp == PortProtocol.METRICS && ask(address, overTls, get("/no-metrics")) == PortProtocol.METRICS)
+        if (byHttp == PortProtocol.METRICS
+                && ask(address, overTls, get("/no-metrics")) == PortProtocol.METRICS)
             return PortProtocol.HTTP;
         return byHttp == PortProtocol.UNKNOWN ? found : byHttp;
     }
 
-    private PortProtocol ask(InetSocketAddress address, boolean overTls, byte[] request) throws ConnectException {
+    private PortProtocol ask(InetSocketAddress address, boolean overTls, byte[] request)
+            throws ConnectException {
+        if (isAnswered.getAsBoolean())
+            return PortProtocol.UNKNOWN;
         try (Socket plain = new Socket()) {
             plain.connect(address, TIMEOUT_MS);
             plain.setSoTimeout(TIMEOUT_MS);
@@ -149,13 +162,15 @@ final class ProtocolProbe {
     }
 
     private static byte[] get(String path) {
-        return ("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+        return ("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     private static byte[] apiVersions() {
         ByteBuffer request = new ApiVersionsRequest.Builder().build((short) 0).serializeWithHeader(
                 new RequestHeader(ApiKeys.API_VERSIONS, (short) 0, NodeStatusApi.CLIENT_ID, CORRELATION_ID));
-        return ByteBuffer.allocate(Integer.BYTES + request.remaining()).putInt(request.remaining()).put(request).array();
+        return ByteBuffer.allocate(Integer.BYTES + request.remaining()).putInt(request.remaining())
+                .put(request).array();
     }
 
     /** Returns the first message of a handshake, which every server with TLS answers, if only with an alert. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -33,7 +34,8 @@ final class WrongPortWatch {
     }
 
     /** Returns when a request is answered or has failed, or when the servers may be brokers that are only slow. */
-    void awaitFirst(KafkaFuture<?> request) throws CommandException, ExecutionException, InterruptedException {
+    void awaitFirst(KafkaFuture<?> request)
+            throws CommandException, ExecutionException, InterruptedException {
         try {
             if (!isSettled.get())
                 request.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
@@ -41,7 +43,7 @@ final class WrongPortWatch {
         } catch (java.util.concurrent.TimeoutException _) {
             // The probe below looks for the cause.
         }
-        Optional<String> found = mismatch();
+        Optional<String> found = mismatch(() -> request.isDone() && !request.isCompletedExceptionally());
         if (found.isPresent())
             throw new CommandException(found.get());
     }
@@ -49,14 +51,16 @@ final class WrongPortWatch {
     /** Returns a better message for a failure, if the servers are of the wrong kind. */
     Optional<String> explain(Throwable failure) {
         boolean isOtherProtocol = failure instanceof SslAuthenticationException && failure.getCause() != null
-                && String.valueOf(failure.getCause().getMessage()).toLowerCase(Locale.ROOT).contains("unrecognized");
-        return failure instanceof TimeoutException || isOtherProtocol ? mismatch() : Optional.empty();
+                && String.valueOf(failure.getCause().getMessage()).toLowerCase(Locale.ROOT)
+                        .contains("unrecognized");
+        return failure instanceof TimeoutException || isOtherProtocol ? mismatch(() -> false)
+                : Optional.empty();
     }
 
-    private Optional<String> mismatch() {
+    private Optional<String> mismatch(BooleanSupplier isAnswered) {
         try {
             if (isSettled.compareAndSet(false, true))
-                mismatch = new ProtocolProbe(settings).mismatch(servers).orElse(null);
+                mismatch = new ProtocolProbe(settings, isAnswered).mismatch(servers).orElse(null);
         } catch (CommandException _) {
             // The servers' names no longer resolve; the request's own failure is reported.
         }

@@ -76,7 +76,7 @@ public final class ReplicaLayout {
                 throw new CommandException(
                         "There is no broker " + id + "; 'tidemark brokers list' lists them");
         }
-        }
+    }
 
     /** Checks the topics that a command line or a file names. */
     public void requireTopics(Collection<String> topics, ClusterClient client) throws CommandException {

@@ -27,7 +27,8 @@ class DeletionForecastTest {
     }
 
     private static NodeStatusResult answer(DeletionOutlook.@Nullable Builder outlook) {
-        DeletedTopicsResponse.Builder response = DeletedTopicsResponse.newBuilder().setRetentionMs(86_400_000);
+        DeletedTopicsResponse.Builder response = DeletedTopicsResponse.newBuilder()
+                .setRetentionMs(86_400_000);
         return new NodeStatusResult.Answered(NodeStatusResponse.newBuilder()
                 .setDeletedTopics(outlook == null ? response : response.setOutlook(outlook)).build(), 0, 0);
     }
@@ -56,7 +57,8 @@ class DeletionForecastTest {
 
     @Test
     void anOlderOrSilentBrokerMakesTheOutcomeUncertain() {
-        for (NodeStatusResult each : List.of(answer(null), new NodeStatusResult.NotAnswered(NodeStatusResult.Reason.TIMED_OUT, ""))) {
+        for (NodeStatusResult each : List.of(answer(null),
+                new NodeStatusResult.NotAnswered(NodeStatusResult.Reason.TIMED_OUT, ""))) {
             DeletionForecast forecast = forecast(answer(outlook(topic())), each);
             assertThat(forecast.manner()).isEqualTo("perhaps permanently");
             assertThat(forecast.earlyPurges()).singleElement().asString().contains("a disk of broker 2");
@@ -73,17 +75,21 @@ class DeletionForecastTest {
 
     @Test
     void displacedTopicsThatTheUserMayNotSeeAreOnlyCounted() {
-        assertThat(forecast(answer(outlook(topic()).setDisplacedTotal(3).addDisplaced(DisplacedTopic.newBuilder().setTopic("old")))).displaced())
-                .containsExactly("To make room, the cluster permanently purges 3 older deleted topics: 'old' and 2 more.");
+        assertThat(forecast(answer(outlook(topic()).setDisplacedTotal(3)
+                .addDisplaced(DisplacedTopic.newBuilder().setTopic("old")))).displaced())
+                .containsExactly(
+                        "To make room, the cluster permanently purges 3 older deleted topics: 'old' and 2 more.");
     }
 
     @Test
     void onlyTheStoresThatTheClusterUsesAreNamed() {
         assertThat(copies(outlook(topic()))).isEmpty();
-        assertThat(copies(outlook(topic().setTieredInBucket(true)))).contains("remote storage has versioning").doesNotContain("backup");
+        assertThat(copies(outlook(topic().setTieredInBucket(true)))).contains("remote storage has versioning")
+                .doesNotContain("backup");
         DeletionOutlook.Builder saved = outlook(topic().setInBackup(true)).setBackupRetentionMs(604_800_000);
         assertThat(copies(saved)).contains("still holds", "7 days", "--full").doesNotContain("versioning");
-        assertThat(copies(saved.setBackupRetentionMs(-1).setBackupInBucket(true))).contains("never expire", "backup has versioning");
+        assertThat(copies(saved.setBackupRetentionMs(-1).setBackupInBucket(true))).contains("never expire",
+                "backup has versioning");
     }
 
     private static String copies(DeletionOutlook.Builder outlook) {
@@ -92,7 +98,8 @@ class DeletionForecastTest {
 
     @Test
     void aSizeThatLacksABrokerIsALowerBound() {
-        DeletedTopicDescription topic = DeletedTopicDescription.newBuilder().addBrokers(1).addBrokers(2).build();
+        DeletedTopicDescription topic = DeletedTopicDescription.newBuilder().addBrokers(1).addBrokers(2)
+                .build();
         assertThat(Stream.of(Map.<Integer, Long>of(), Map.of(1, 5L), Map.of(1, 5L, 2, 6L))
                 .map(sizes -> DeletedTopicSummary.of(topic, 1, sizes).size(Wording::bytes)))
                 .containsExactly("unknown", "at least 5 B", "11 B");

@@ -27,6 +27,8 @@ class ProtocolProbeTest {
     @BeforeEach
     void startHttp() throws IOException {
         http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        // Without threads, the connection of the admin client would block the server.
+        http.setExecutor(task -> Thread.ofVirtual().start(task));
         http.start();
     }
 
@@ -52,12 +54,14 @@ class ProtocolProbeTest {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
-        assertThat(new ProtocolProbe(Map.of()).mismatch(httpAddress())).get().asString().contains("is a metrics port");
+        assertThat(new ProtocolProbe(Map.of()).mismatch(httpAddress())).get().asString()
+                .contains("is a metrics port");
     }
 
     @Test
     void aPortWithTlsIsNamed() throws Exception {
-        try (ServerSocket server = SSLServerSocketFactory.getDefault().createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket server = SSLServerSocketFactory.getDefault().createServerSocket(0, 5,
+                InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
                 while (!server.isClosed()) {
                     try (Socket socket = server.accept()) {
@@ -67,16 +71,25 @@ class ProtocolProbeTest {
                     }
                 }
             });
-            assertThat(new ProtocolProbe(Map.of()).mismatch("127.0.0.1:" + server.getLocalPort())).get().asString().contains("speaks TLS");
+            assertThat(new ProtocolProbe(Map.of()).mismatch("127.0.0.1:" + server.getLocalPort())).get()
+                    .asString().contains("speaks TLS");
         }
     }
 
     @Test
     void oneBrokerAmongTheServersIsEnoughUnlessItLacksTls() throws Exception {
-        try (PlayedBroker broker = new PlayedBroker(List.of(), ApiKeys.DESCRIBE_CLUSTER, (_, _) -> new DescribeClusterResponseData())) {
-            assertThat(new ProtocolProbe(Map.of()).mismatch(httpAddress() + "," + broker.address())).isEmpty();
-            assertThat(new ProtocolProbe(WITH_TLS).mismatch(broker.address())).get().asString().contains("does not speak TLS");
+        try (PlayedBroker broker = new PlayedBroker(List.of(), ApiKeys.DESCRIBE_CLUSTER,
+                (_, _) -> new DescribeClusterResponseData())) {
+            assertThat(new ProtocolProbe(Map.of()).mismatch(httpAddress() + "," + broker.address()))
+                    .isEmpty();
+            assertThat(new ProtocolProbe(WITH_TLS).mismatch(broker.address())).get().asString()
+                    .contains("does not speak TLS");
         }
+    }
+
+    @Test
+    void aResponseToTheClientEndsTheProbe() throws Exception {
+        assertThat(new ProtocolProbe(Map.of(), () -> true).mismatch(httpAddress())).isEmpty();
     }
 
     @Test

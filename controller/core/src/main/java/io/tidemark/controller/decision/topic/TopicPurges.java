@@ -69,7 +69,8 @@ public final class TopicPurges implements Sweep {
         if (QuorumRecovery.isUnconfirmed(image)) // a topic may have been undeleted since
             return List.of();
         return rules(image, context.config()).due(image.deletions(), agreedMs, MAX_PURGES).stream()
-                .map(each -> purge(each.topic(), each.reason(), each.topic().event().getFilesUntilMs(), context))
+                .map(each -> purge(each.topic(), each.reason(), each.topic().event().getFilesUntilMs(),
+                        context))
                 .toList();
     }
 

@@ -16,7 +16,8 @@ import picocli.CommandLine;
  * @param rest the arguments after the command's name
  */
 record CommandPath(CommandLine command, List<String> arguments, List<String> rest) {
-    private static final Set<String> CONNECTION_OPTIONS = Set.of("-b", "--bootstrap-server", "--bootstrap-servers",
+    private static final Set<String> CONNECTION_OPTIONS = Set.of("-b", "--bootstrap-server",
+            "--bootstrap-servers",
             "--brokers", "--broker-list", "--bootstrap-controller", "--command-config", "--consumer.config",
             "--producer.config", "--target-config", "--profile", "--registry");
     private static final String DEBUG_OPTION = "--debug";
@@ -41,7 +42,9 @@ record CommandPath(CommandLine command, List<String> arguments, List<String> res
         List<String> rest = args.subList(next, args.size());
         // Without a command, the error is about that and not about the options.
         return new CommandPath(command,
-                Stream.of(path, isGroup(command) ? List.<String>of() : moved, rest).flatMap(List::stream).toList(), rest);
+                Stream.of(path, isGroup(command) ? List.<String>of() : moved, rest).flatMap(List::stream)
+                        .toList(),
+                rest);
     }
 
     /** Returns the first argument after the leading options; empty if there is none. */

@@ -30,7 +30,8 @@ final class CommandSuggestions {
 
     /** What other tools call a verb; the first that a group has is suggested. */
     private static final Map<String, List<String>> VERBS = Map.ofEntries(
-            Map.entry("get", List.of("list", "describe")), Map.entry("show", List.of("describe", "list", "status")),
+            Map.entry("get", List.of("list", "describe")),
+            Map.entry("show", List.of("describe", "list", "status")),
             Map.entry("info", List.of("describe", "status")), Map.entry("status", List.of("describe")),
             Map.entry("describe", List.of("status", "get", "list")), Map.entry("health", List.of("status")),
             Map.entry("lag", List.of("describe")), Map.entry("new", List.of("create", "add")),
@@ -43,7 +44,8 @@ final class CommandSuggestions {
         Map<String, String> commands = new HashMap<>();
         for (String line : lines) {
             int colon = line.indexOf(": ");
-            Stream.of(line.substring(colon + 2).split(" ")).forEach(word -> commands.put(word, line.substring(0, colon)));
+            Stream.of(line.substring(colon + 2).split(" "))
+                    .forEach(word -> commands.put(word, line.substring(0, colon)));
         }
         return Map.copyOf(commands);
     }
@@ -65,13 +67,16 @@ final class CommandSuggestions {
     private static List<String> ofProgram(CommandLine program, String word, String next) {
         String[] halves = word.split("[-_:]", 2);
         Optional<String> one = withVerb(program, next, word)
-                .or(() -> Optional.ofNullable(COMMANDS.get(word)).map(each -> program.getCommandName() + " " + each))
+                .or(() -> Optional.ofNullable(COMMANDS.get(word))
+                        .map(each -> program.getCommandName() + " " + each))
                 .or(() -> halves.length < 2 ? Optional.empty()
-                        : withVerb(program, halves[1], halves[0]).or(() -> withVerb(program, halves[0], halves[1])));
+                        : withVerb(program, halves[1], halves[0])
+                                .or(() -> withVerb(program, halves[0], halves[1])));
         if (one.isPresent())
             return List.of(one.get());
         List<String> withThisVerb = program.getSubcommands().values().stream().distinct()
-                .flatMap(each -> Stream.ofNullable(each.getSubcommands().get(word))).map(CommandSuggestions::name).toList();
+                .flatMap(each -> Stream.ofNullable(each.getSubcommands().get(word)))
+                .map(CommandSuggestions::name).toList();
         return withThisVerb.isEmpty() ? nearest(program, word).stream().toList() : withThisVerb;
     }
 
@@ -97,10 +102,12 @@ final class CommandSuggestions {
     /** Corrects a typing error, or completes the beginning of a name. */
     private static Optional<String> nearest(CommandLine group, String word) {
         List<String> names = group.getSubcommands().entrySet().stream()
-                .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden()).map(Map.Entry::getKey).toList();
+                .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden())
+                .map(Map.Entry::getKey).toList();
         return NearestName.of(word, names).or(() -> names.stream()
                 .filter(each -> word.length() >= MIN_PREFIX_CHARS
-                        && (each.startsWith(word) || word.startsWith(each) || NearestName.distance(word, each) == 1))
+                        && (each.startsWith(word) || word.startsWith(each)
+                                || NearestName.distance(word, each) == 1))
                 .findFirst()).filter(each -> HarmlessWords.contains(group, each));
     }
 

@@ -46,8 +46,11 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
     int reportUnknownCommand(CommandPath path, ParameterException error) {
         String name = path.command().getCommandSpec().qualifiedName();
         String word = path.rest().getFirst();
-        print(path.command().getErr(), "%s: unknown command or argument '%s'%s; see '%s --help'.".formatted(name,
-                ConsoleText.sanitize(word), CommandSuggestions.hint(path.command(), path.rest()), name), error);
+        print(path.command().getErr(),
+                "%s: unknown command or argument '%s'%s; see '%s --help'.".formatted(name,
+                        ConsoleText.sanitize(word), CommandSuggestions.hint(path.command(), path.rest()),
+                        name),
+                error);
         return EXIT_BAD_ARGUMENT;
     }
 

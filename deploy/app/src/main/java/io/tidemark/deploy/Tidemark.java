@@ -66,7 +66,8 @@ public final class Tidemark extends ConsoleCommand {
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler((error, parsed) -> path.hasUnknownCommand()
-                        ? errorReporter.reportUnknownCommand(path, error) : errorReporter.handleParseException(error, parsed))
+                        ? errorReporter.reportUnknownCommand(path, error)
+                        : errorReporter.handleParseException(error, parsed))
                 .setExecutionExceptionHandler(errorReporter)
                 .execute(path.arguments().toArray(String[]::new));
     }

@@ -84,9 +84,11 @@ class TidemarkTest {
     @ParameterizedTest
     @CsvSource({"create topic x, tidemark topics create", "status, tidemark cluster status",
         "list topics, tidemark topics list", "describe groups g, tidemark groups describe",
-        "delete topic x, tidemark topics delete", "list-topics, tidemark topics list", "get acls, tidemark acls list",
+        "delete topic x, tidemark topics delete", "list-topics, tidemark topics list",
+        "get acls, tidemark acls list",
         "undelete x, tidemark topics undelete", "health, tidemark cluster status", "topic list, topics",
-        "topics show x, describe", "topics consume x, tidemark consume", "-b host:1 status, tidemark cluster status"})
+        "topics show x, describe", "topics consume x, tidemark consume",
+        "-b host:1 status, tidemark cluster status"})
     void theWordsOfOtherToolsLeadToTheRightCommand(String words, String meant) {
         assertThat(run(words.split(" "))).isEqualTo(2);
         assertThat(err.toString()).hasLineCount(1).contains("(did you mean '" + meant + "'");
@@ -100,9 +102,11 @@ class TidemarkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-b nowhere topics list, 'nowhere'", "topics -b nowhere list, 'nowhere'", "-bnowhere cluster status, 'nowhere'",
+    @CsvSource({"-b nowhere topics list, 'nowhere'", "topics -b nowhere list, 'nowhere'",
+        "-bnowhere cluster status, 'nowhere'",
         "--debug --bootstrap-server=nowhere consume t, 'nowhere'", "--brokers topics groups list, 'topics'",
-        "--command-config no-such-file -b host:1 topics list, no-such-file", "--profile no-such-profile topics list, no-such-profile"})
+        "--command-config no-such-file -b host:1 topics list, no-such-file",
+        "--profile no-such-profile topics list, no-such-profile"})
     void optionsForTheConnectionMayComeBeforeTheCommand(String words, String refusedValue) {
         assertThat(run(words.split(" "))).as(err.toString()).isEqualTo(1);
         assertThat(err.toString()).contains(refusedValue);

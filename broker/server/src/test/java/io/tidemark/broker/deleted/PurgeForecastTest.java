@@ -35,6 +35,7 @@ class PurgeForecastTest {
     Path root;
 
     private final List<BrokerContext> contexts = new ArrayList<>();
+    private int level = KnownFeatures.WITH_DELETED_TOPICS;
     @SuppressWarnings("NullAway.Init") // Each test starts it with its own settings.
     private TestBroker broker;
 
@@ -43,7 +44,6 @@ class PurgeForecastTest {
             contexts.add(context);
             return List.of();
         }, lines);
-        setLevel(KnownFeatures.WITH_DELETED_TOPICS);
     }
 
     @AfterEach
@@ -75,7 +75,7 @@ class PurgeForecastTest {
 
         broker.setOnBrokers("deleted.topic.retention.ms", "0");
         assertThat(of(id).getNotKeptBecause()).isEqualTo("deleted.topic.retention.ms is 0");
-        setLevel(KnownFeatures.WITH_DELETED_TOPICS - 1);
+        level--;
         assertThat(of(id).getNotKeptBecause()).contains("metadata.version");
     }
 

@@ -52,7 +52,8 @@ final class PlanOptions {
     }
 
     /** Makes a plan for a layout: from a file, if there is one, else from the other options. */
-    ReassignmentPlan plan(ReplicaLayout layout, @Nullable Path file, ClusterClient client) throws CommandException {
+    ReassignmentPlan plan(ReplicaLayout layout, @Nullable Path file, ClusterClient client)
+            throws CommandException {
         if (file == null) {
             layout.requireTopics(topics, client);
             return goal(layout).plan(layout);

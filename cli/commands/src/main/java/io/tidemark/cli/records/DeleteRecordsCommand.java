@@ -63,7 +63,8 @@ final class DeleteRecordsCommand extends ConnectingCommand {
             LogOffsets offsets = new LogOffsets(clusterClient);
             List<Deletion> deletions = Deletion.of(offsets.earliest(partitions),
                     offsets.notBeyondEnd(before, partitions));
-            List<String> copies = DeletionForecast.of(clusterClient, List.of(clusterClient.topic(topic))).remainingCopies();
+            List<String> copies = DeletionForecast.of(clusterClient, List.of(clusterClient.topic(topic)))
+                    .remainingCopies();
             if (!dryRun && !isSure)
                 throw new CommandException(
                         "Nothing was deleted: %s of '%s' would be deleted permanently; add --yes to confirm. %s"

@@ -66,12 +66,14 @@ final class DeleteTopicsCommand extends ConnectingCommand {
             MissingTopic missing = MissingTopic.causing(e).orElseThrow(() -> e);
             CommandException failure = missing.failure("'tidemark topics list' lists them");
             throw missing.isDeleted() ? new CommandException(
-                    failure.getMessage() + "; 'tidemark topics purge " + name + "' erases it", missing) : failure;
+                    failure.getMessage() + "; 'tidemark topics purge " + name + "' erases it", missing)
+                    : failure;
         }
     }
 
     /** A topic that is refused, for example a protected one, does not hide that the others are deleted. */
-    private void delete(ClusterClient clusterClient, Collection<TopicDescription> topics, DeletionForecast forecast)
+    private void delete(ClusterClient clusterClient, Collection<TopicDescription> topics,
+            DeletionForecast forecast)
             throws CommandException {
         Map<String, KafkaFuture<Void>> results = clusterClient.admin().deleteTopics(names).topicNameValues();
         List<CommandException> failures = new ArrayList<>();
@@ -100,7 +102,8 @@ final class DeleteTopicsCommand extends ConnectingCommand {
                 .flatMap(List::stream).toList();
     }
 
-    private CommandException unconfirmed(ClusterClient clusterClient, Collection<TopicDescription> topics, DeletionForecast forecast)
+    private CommandException unconfirmed(ClusterClient clusterClient, Collection<TopicDescription> topics,
+            DeletionForecast forecast)
             throws CommandException {
         List<TopicPartition> partitions = topics.stream().flatMap(each -> TopicPartitions.of(each).stream())
                 .toList();

@@ -62,7 +62,8 @@ final class ListTopicsCommand extends ConnectingCommand {
         } else {
             Table table = new Table("TOPIC", "ID", "PARTITIONS", "SIZE", "DELETED", "KEPT UNTIL", "NAME");
             topics.forEach(
-                    each -> table.row(each.topic(), each.id(), each.partitions(), each.size(Wording::bytes), time(each.deletedAtMs()),
+                    each -> table.row(each.topic(), each.id(), each.partitions(), each.size(Wording::bytes),
+                            time(each.deletedAtMs()),
                             time(each.keptUntilMs()), each.nameTaken() ? "taken" : "free"));
             table.print(out(), "");
             out().println(topics.isEmpty() ? "No deleted topics"

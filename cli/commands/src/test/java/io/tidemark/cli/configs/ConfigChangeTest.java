@@ -55,7 +55,8 @@ class ConfigChangeTest {
     @Test
     void aKeyThatTheClusterDoesNotListIsShownUnlessItIsASecret() {
         assertThat(new ConfigChange(new ConfigResource(ConfigResource.Type.TOPIC, "t"),
-                Map.of("deletion.protection.enable", "true", "min.acks", "all", "ssl.key.password", "x"), List.of())
+                Map.of("deletion.protection.enable", "true", "min.acks", "all", "ssl.key.password", "x"),
+                List.of())
                 .changes(Map.of())).extracting(Changed::after).containsExactly("true", "all", "(hidden)");
     }
 

@@ -64,14 +64,17 @@ public final class KafkaLeaderElection extends ConnectingCommand implements Opti
         try (ClusterClient client = options.connectForChange()) {
             outcomes.putAll(client.await(client.admin().electLeaders(type, partitions).partitions()));
             advice = outcomes.entrySet().stream()
-                    .filter(each -> each.getValue().orElse(null) instanceof UnknownTopicOrPartitionException).findFirst()
-                    .map(each -> MissingTopic.lookUp(client, each.getKey().topic())).filter(each -> !each.advice().isEmpty())
+                    .filter(each -> each.getValue().orElse(null) instanceof UnknownTopicOrPartitionException)
+                    .findFirst()
+                    .map(each -> MissingTopic.lookUp(client, each.getKey().topic()))
+                    .filter(each -> !each.advice().isEmpty())
                     .map(each -> ". " + each.getMessage() + each.advice()).orElse("");
         }
         print(outcomes);
         long failed = outcomes.values().stream().filter(KafkaLeaderElection::hasFailed).count();
         if (failed > 0)
-            throw new CommandException(failed + " replica(s) could not be elected; the lines above say why" + advice);
+            throw new CommandException(
+                    failed + " replica(s) could not be elected; the lines above say why" + advice);
         return 0;
     }
 

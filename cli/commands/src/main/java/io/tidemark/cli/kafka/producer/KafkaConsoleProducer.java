@@ -77,7 +77,8 @@ public final class KafkaConsoleProducer extends ConnectingCommand implements Opt
         try {
             return TopicLimits.read(clusterClient, topic);
         } catch (CommandException e) {
-            err().println(MissingTopic.causing(e).orElseThrow(() -> e).notice("the first record may create it"));
+            err().println(
+                    MissingTopic.causing(e).orElseThrow(() -> e).notice("the first record may create it"));
             return TopicLimits.UNKNOWN;
         }
     }

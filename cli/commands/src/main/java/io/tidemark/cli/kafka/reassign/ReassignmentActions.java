@@ -102,7 +102,8 @@ final class ReassignmentActions {
         if (!observed.reassignments().isEmpty() && !limits.isAdditional())
             throw new CommandException(
                     "Other reassignments are in progress (see --list); add --additional to start these too");
-        observed.layout().requireTopics(targets.keySet().stream().map(TopicPartition::topic).toList(), clusterClient);
+        observed.layout().requireTopics(targets.keySet().stream().map(TopicPartition::topic).toList(),
+                clusterClient);
         List<PlannedMove> moves = moves(observed, targets);
         requireRunning(observed.layout(), moves.stream().flatMap(each -> each.adding().stream())
                 .collect(Collectors.toCollection(TreeSet::new)));

@@ -51,12 +51,9 @@ class PurgeForecastTest {
         broker.close();
     }
 
-    private void setLevel(int level) {
+    private DeletionOutlook forecast(Optional<StateKind> scarceBudget, Uuid... ids) {
         broker.images
                 .set(broker.images.get().replay(Events.featureLevel(KnownFeatures.METADATA_VERSION, level)));
-    }
-
-    private DeletionOutlook forecast(Optional<StateKind> scarceBudget, Uuid... ids) {
         return new PurgeForecast(contexts.getFirst(), broker.store, OsDisk.INSTANCE)
                 .of(Stream.of(ids).map(UuidValues::of).toList(), scarceBudget);
     }

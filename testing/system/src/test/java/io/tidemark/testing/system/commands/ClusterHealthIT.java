@@ -48,7 +48,8 @@ class ClusterHealthIT {
                     "--config", "min.insync.replicas=3");
 
             Result well = await(cluster, result -> result.exitCode() == 0, "cluster", "status");
-            assertThat(well.out()).contains("Controllers: node ", "3 of 3 are in contact, 1 may fail", "2, all in sync",
+            assertThat(well.out()).contains("Controllers: node ", "3 of 3 are in contact, 1 may fail",
+                    "2, all in sync",
                     "The cluster is healthy.");
 
             createGroupWithAPartitionOnNode3(cluster);

@@ -70,7 +70,8 @@ class CommandsIT {
         assertThat(unsure.err()).hasLineCount(1).contains("Nothing was deleted: 'made'", "0 records",
                 "--yes");
         assertThat(runOk("", "topics", "delete", "made", "--yes")).isEqualTo("Deleted 'made'\n");
-        assertThat(run("", "topics", "describe", "made").err()).contains("There is no topic 'made'", "'tidemark topics undelete made'");
+        assertThat(run("", "topics", "describe", "made").err()).contains("There is no topic 'made'",
+                "'tidemark topics undelete made'");
         assertThat(runOk("", "topics", "list", "--deleted", "--json")).contains("\"diskBytesComplete\":");
     }
 

@@ -38,7 +38,8 @@ class TopicPageCases extends PageCases {
         browser.click("Delete").await("4 partitions with 3 offsets").confirm("lif").click("Delete topic")
                 .await("Nothing was changed")
                 .confirm("life").click("Delete topic").await("Deleted life").open(Href.topic("life"))
-                .reloadUntil("There is no topic", "Undelete life").open("topic-configs?name=life").await("Undelete life");
+                .reloadUntil("There is no topic", "Undelete life").open("topic-configs?name=life")
+                .await("Undelete life");
 
         browser.open("topics-deleted?q=life").reloadUntil("1 deleted topic").click("Undelete")
                 .fill("Name", "life-again")

@@ -51,6 +51,9 @@ public final class DirectoryStore implements ObjectStore {
     private final AtomicLong uploads = new AtomicLong();
     private final AtomicLong nextCleanupMs = new AtomicLong();
 
+    /** Set while {@code .uploads} could not be created, as in a read-only copy without empty directories. */
+    private volatile boolean mayLackUploads;
+
     private DirectoryStore(Disk disk, Path root, Clock clock, Randomness randomness) {
         this.disk = disk;
         this.root = root;
@@ -58,7 +61,10 @@ public final class DirectoryStore implements ObjectStore {
         this.process = Long.toHexString(randomness.nextLong());
     }
 
-    /** Opens the store. The directory must exist: a missing one is likely to be a file system that is not mounted. */
+    /**
+     * Opens the store. The directory must exist: a missing one is likely to be a file system that is not mounted. It may
+     * be read-only, unless it is empty.
+     */
     public static DirectoryStore open(Disk disk, Path root, Clock clock, Randomness randomness)
             throws IOException {
         if (!disk.exists(root))
@@ -66,7 +72,13 @@ public final class DirectoryStore implements ObjectStore {
                     "The directory " + root + " of remote.log.storage.url does not exist: mount its file"
                             + " system, or create it.");
         DirectoryStore store = new DirectoryStore(disk, root, clock, randomness);
-        store.create(root.resolve(UPLOADS));
+        try {
+            store.create(root.resolve(UPLOADS));
+        } catch (IOException e) {
+            if (disk.names(root).isEmpty())
+                throw e;
+            store.mayLackUploads = true;
+        }
         return store;
     }
 
@@ -84,6 +96,10 @@ public final class DirectoryStore implements ObjectStore {
         Path file = path(name);
         Path directory = Objects.requireNonNull(file.getParent());
         requireMounted();
+        if (mayLackUploads) {
+            create(root.resolve(UPLOADS));
+            mayLackUploads = false;
+        }
         deleteAbandonedUploads();
         Path upload = root.resolve(UPLOADS).resolve(process + "-" + uploads.incrementAndGet());
         try {
@@ -104,7 +120,7 @@ public final class DirectoryStore implements ObjectStore {
 
     /** An empty mount point must not be taken for an empty store. */
     private void requireMounted() throws IOException {
-        if (!disk.exists(root.resolve(UPLOADS)))
+        if (mayLackUploads ? disk.names(root).isEmpty() : !disk.exists(root.resolve(UPLOADS)))
             throw new IOException(
                     "The directory " + root + " of remote.log.storage.url has lost its content: mount its"
                             + " file system again.");
@@ -175,6 +191,8 @@ public final class DirectoryStore implements ObjectStore {
     public List<IncompleteUpload> incompleteUploads(String prefix) throws IOException {
         requireMounted();
         List<IncompleteUpload> found = new ArrayList<>();
+        if (mayLackUploads && !disk.exists(root.resolve(UPLOADS)))
+            return found;
         for (String name : disk.names(root.resolve(UPLOADS)).stream().filter(this::isEncodable).toList())
             describe(UPLOADS + "/" + name, parts -> found
                     .add(new IncompleteUpload(parts, () -> disk.delete(root.resolve(parts.name())))));

@@ -25,8 +25,13 @@ public interface ObjectStore extends AutoCloseable {
      * An object in a listing.
      *
      * @param modifiedMs when it was stored, by the store's clock
+     * @param isArchived whether its storage class allows reads only after a retrieval
      */
-    record StoredObject(String name, long size, long modifiedMs) {}
+    record StoredObject(String name, long size, long modifiedMs, boolean isArchived) {
+        public StoredObject(String name, long size, long modifiedMs) {
+            this(name, size, modifiedMs, false);
+        }
+    }
 
     /** Deletes something from the store. */
     interface Removal {
@@ -61,6 +66,8 @@ public interface ObjectStore extends AutoCloseable {
         try {
             read(name, 0, 1);
             return true;
+        } catch (ArchivedObjectException present) {
+            return true;
         } catch (NoSuchFileException absent) {
             return false;
         }
@@ -71,6 +78,7 @@ public interface ObjectStore extends AutoCloseable {
      *
      * @return the bytes from {@code position} on; fewer than {@code length} only if the object ends there
      * @throws NoSuchFileException if there is no such object
+     * @throws ArchivedObjectException if it must be retrieved first
      */
     ByteBuffer read(String name, long position, int length) throws IOException;
 

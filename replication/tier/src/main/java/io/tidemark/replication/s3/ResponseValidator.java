@@ -14,6 +14,7 @@ import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
 /**
  * Checks the body of a response for what Amazon's client does not pass on. With status 200, that client parses an empty
@@ -24,6 +25,7 @@ final class ResponseValidator implements ExecutionInterceptor {
     /** A page of a listing with the longest names has less than 2 MiB. */
     static final int MAX_DOCUMENT_BYTES = 16 << 20;
 
+    private static final int CONFLICT = 409;
     private static final Pattern ROOT_ELEMENT = Pattern.compile("<(?:\\w{1,64}:)?(\\w{1,64})");
     private static final Pattern ERROR_CODE = Pattern.compile("<Code>([\\w.]{1,64})</Code>");
 
@@ -34,10 +36,19 @@ final class ResponseValidator implements ExecutionInterceptor {
         if (isSuccess && context.request() instanceof GetObjectRequest)
             return context.responseBody();
         Optional<byte[]> document = context.responseBody().map(ResponseValidator::read);
+        if (isConflictOfConditionalWrite(context))
+            throw RetryableException
+                    .create("a conditional write conflicts with another request, HTTP status 409");
         if (isSuccess)
             validate(context.request(),
                     document.map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1)).orElse(""));
         return document.map(ByteArrayInputStream::new);
+    }
+
+    /** The other request may fail or be a deletion, so only a retry shows whether the name is taken. */
+    private static boolean isConflictOfConditionalWrite(Context.ModifyHttpResponse context) {
+        return context.httpResponse().statusCode() == CONFLICT
+                && context.request() instanceof PutObjectRequest put && put.ifNoneMatch() != null;
     }
 
     private static byte[] read(InputStream body) {

@@ -38,10 +38,16 @@ final class S3ClientFactory {
                         .retryStrategy(
                                 AwsRetryStrategy.standardRetryStrategy().toBuilder().maxAttempts(MAX_ATTEMPTS)
                                         .build()))
+                .serviceConfiguration(withoutExpectation().build())
                 .forcePathStyle(connection.usesPathStyle());
         connection.region().map(Region::of).ifPresent(builder::region);
         connection.endpoint().ifPresent(endpoint -> withOldestRequests(builder.endpointOverride(endpoint)));
         return builder;
+    }
+
+    /** Java's HTTP client drops the body, and so the error code, of a refusal at {@code Expect: 100-continue}. */
+    private static S3Configuration.Builder withoutExpectation() {
+        return S3Configuration.builder().expectContinueEnabled(false);
     }
 
     /**
@@ -49,7 +55,7 @@ final class S3ClientFactory {
      * read the end of a body in signed chunks.
      */
     private static void withOldestRequests(S3ClientBuilder builder) {
-        builder.serviceConfiguration(S3Configuration.builder().chunkedEncodingEnabled(false).build())
+        builder.serviceConfiguration(withoutExpectation().chunkedEncodingEnabled(false).build())
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .addPlugin(LegacyMd5Plugin.create());

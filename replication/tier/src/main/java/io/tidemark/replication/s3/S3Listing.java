@@ -9,6 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.ObjectStorageClass;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** One listing of the objects with a prefix, page by page. It ends only with a page that states that it is the last. */
@@ -44,8 +45,13 @@ final class S3Listing {
         List<StoredObject> objects = new ArrayList<>();
         for (S3Object each : page.contents())
             objects.add(new StoredObject(nameOf(each.key()), Objects.requireNonNullElse(each.size(), 0L),
-                    modifiedMs(each.lastModified())));
+                    modifiedMs(each.lastModified()), isArchived(each)));
         return objects;
+    }
+
+    private static boolean isArchived(S3Object object) {
+        return object.storageClass() == ObjectStorageClass.GLACIER
+                || object.storageClass() == ObjectStorageClass.DEEP_ARCHIVE;
     }
 
     /** Some stores omit the field if it is false; then the page must at least name the bucket, and not be full. */

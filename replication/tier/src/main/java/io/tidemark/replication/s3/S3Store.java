@@ -1,5 +1,6 @@
 package io.tidemark.replication.s3;
 
+import io.tidemark.replication.objectstore.ArchivedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
+import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
@@ -90,6 +92,8 @@ final class S3Store implements ObjectStore {
                     receiver);
         } catch (NoSuchKeyException e) {
             throw (IOException) new NoSuchFileException(name).initCause(e);
+        } catch (InvalidObjectStateException e) {
+            throw (IOException) new ArchivedObjectException(name).initCause(e);
         } catch (RuntimeException e) {
             if (e instanceof S3Exception response && response.statusCode() == RANGE_NOT_SATISFIABLE)
                 return ByteBuffer.allocate(0);

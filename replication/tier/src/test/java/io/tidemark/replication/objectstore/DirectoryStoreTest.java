@@ -68,6 +68,24 @@ class DirectoryStoreTest {
     }
 
     @Test
+    void aCopyInWhichNoFolderCanBeCreatedIsReadUntilItsFileSystemIsGone() throws IOException {
+        SimulatedDisk disk = emptyDisk(1);
+        open(disk).put("a", OLD);
+        disk.delete(UPLOADS);
+        disk.faults().failNext(DiskOperation.CREATE_DIRECTORY, UPLOADS);
+        ObjectStore store = open(disk);
+
+        List<StoredObject> listed = new ArrayList<>();
+        store.list("", listed::add);
+        assertThat(listed).extracting(StoredObject::name).containsExactly("a");
+        assertThat(store.exists("b")).isFalse();
+        assertThat(store.incompleteUploads("")).isEmpty();
+
+        disk.delete(ROOT.resolve("a"));
+        assertThatThrownBy(() -> store.exists("a")).hasMessageContaining("mount its file system again");
+    }
+
+    @Test
     void aFolderThatCannotBeReadIsNotAnEmptyOne() throws IOException {
         SimulatedDisk disk = emptyDisk(1);
         ObjectStore store = open(disk);

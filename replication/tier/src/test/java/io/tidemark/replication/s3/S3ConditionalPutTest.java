@@ -1,6 +1,7 @@
 package io.tidemark.replication.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.objectstore.ObjectStore;
@@ -19,11 +20,15 @@ class S3ConditionalPutTest {
     private static final Response STORED = new Response(200,
             Map.of("ETag", "\"93b885adfe0da089cdf634904fd59f71\""), "", 0);
 
+    private static ObjectStore storeAt(ScriptedServer server) {
+        S3Connection connection = TestClients.connection(server.endpoint());
+        return S3Store.of(TestClients.client(connection, TestClients.PASSWORD, _ -> {}),
+                new RemoteStorageUrl.Bucket("archive", ""), connection, S3Upload.PART_BYTES);
+    }
+
     private static int requestsFor(Response... responses) throws IOException {
         try (ScriptedServer server = new ScriptedServer(responses)) {
-            S3Connection connection = TestClients.connection(server.endpoint());
-            try (ObjectStore store = S3Store.of(TestClients.client(connection, TestClients.PASSWORD, _ -> {}),
-                    new RemoteStorageUrl.Bucket("archive", ""), connection, S3Upload.PART_BYTES)) {
+            try (ObjectStore store = storeAt(server)) {
                 store.putIfAbsent("a", Contents.of(ByteBuffer.allocate(1)));
             }
             return server.requests();
@@ -38,5 +43,39 @@ class S3ConditionalPutTest {
     @Test
     void aStoreThatRejectsTheConditionGetsAPlainPut() throws IOException {
         assertThat(requestsFor(ABSENT, Response.error(501, "NotImplemented"), STORED)).isEqualTo(3);
+    }
+
+    @Test
+    void aConflictIsRetriedAndNeverCountsAsAStoredObject() throws IOException {
+        Response conflict = Response.error(409, "ConditionalRequestConflict");
+
+        assertThat(requestsFor(ABSENT, conflict, STORED)).isEqualTo(3);
+        assertThatThrownBy(() -> requestsFor(ABSENT, conflict)).hasMessageContaining("409");
+    }
+
+    @Test
+    void anExpiredTokenDoesNotDropTheCondition() {
+        assertThatThrownBy(() -> requestsFor(ABSENT, Response.error(400, "ExpiredToken"), STORED))
+                .hasMessageContaining("ExpiredToken");
+    }
+
+    @Test
+    void anArchivedObjectTakesItsNameAndCannotBeRead() throws IOException {
+        Response archived = Response.error(403, "InvalidObjectState");
+        assertThat(requestsFor(archived)).isOne();
+
+        try (ScriptedServer server = new ScriptedServer(archived); ObjectStore store = storeAt(server)) {
+            assertThatThrownBy(() -> store.read("a", 0, 1)).hasMessageContaining("The object a is archived");
+        }
+    }
+
+    @Test
+    void aLargeUploadIsNotRefusedBeforeItsBodyWhereTheErrorCodeWouldBeLost() throws IOException {
+        try (ScriptedServer server = new ScriptedServer(Response.error(403, "RequestTimeTooSkewed"));
+                ObjectStore store = storeAt(server)) {
+            assertThatThrownBy(() -> store.put("a", Contents.of(ByteBuffer.allocate(2 << 20))))
+                    .hasMessageContaining("clock differs");
+            assertThat(server.expectations()).isZero();
+        }
     }
 }

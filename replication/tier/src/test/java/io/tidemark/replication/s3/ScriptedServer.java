@@ -48,6 +48,7 @@ final class ScriptedServer implements AutoCloseable {
 
     private final List<Response> responses;
     private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicInteger expectations = new AtomicInteger();
     private final HttpServer server;
     private volatile String lastAuthorization = "";
 
@@ -63,6 +64,8 @@ final class ScriptedServer implements AutoCloseable {
     private void respond(HttpExchange exchange) throws IOException {
         Response response = responses.get(Math.min(requests.getAndIncrement(), responses.size() - 1));
         lastAuthorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+        if (exchange.getRequestHeaders().containsKey("Expect"))
+            expectations.incrementAndGet();
         exchange.getRequestBody().readAllBytes();
         byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
         response.headers().forEach(exchange.getResponseHeaders()::set);
@@ -78,6 +81,11 @@ final class ScriptedServer implements AutoCloseable {
 
     String lastAuthorization() {
         return lastAuthorization;
+    }
+
+    /** How many requests had the header {@code Expect}. */
+    int expectations() {
+        return expectations.get();
     }
 
     int requests() {

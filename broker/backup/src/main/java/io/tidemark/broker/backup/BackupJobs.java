@@ -9,6 +9,9 @@ import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.job.TransferThrottle;
 import io.tidemark.broker.backup.point.CutSources;
+import io.tidemark.broker.backup.point.DamageMemory;
+import io.tidemark.broker.backup.point.DiskOrigin;
+import io.tidemark.broker.backup.point.ForkWatch;
 import io.tidemark.broker.backup.point.PointParticipant;
 import io.tidemark.broker.backup.point.PointSchedule;
 import io.tidemark.broker.backup.restore.PointSelection;
@@ -18,6 +21,7 @@ import io.tidemark.broker.backup.restore.RestoreRun;
 import io.tidemark.broker.backup.store.BackupKeys;
 import io.tidemark.broker.backup.store.BlockWriter;
 import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -36,6 +40,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The jobs of a broker that has {@code backup.url}. Each kind has a queue and a thread of its own, so that none waits
@@ -53,6 +58,8 @@ final class BackupJobs {
     private final Shard shard;
     private final BackupContext context;
     private final PointSchedule schedule;
+    private final DamageMemory damage;
+    private final ForkWatch forks;
     private final PointParticipant points;
     private final RestoreParticipant restores;
     private final BrokerSteps restoreSteps;
@@ -62,7 +69,8 @@ final class BackupJobs {
     private final List<BoundedPool> pools = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
 
-    BackupJobs(BrokerContext broker, CutSources sources, MirrorController controller, ObjectStore store,
+    BackupJobs(BrokerContext broker, CutSources sources, DiskOrigin origin, MirrorController controller,
+            ObjectStore store,
             FaultHandler faults, long heapBytes) {
         this.faults = faults;
         shard = broker.metadataShard();
@@ -73,8 +81,10 @@ final class BackupJobs {
                                 .currentValue(BackupKeys.BACKUP_UPLOAD_MAX_BYTES_PER_SECOND)),
                 new TransferThrottle(broker.clock(), () -> broker.images().settings().broker()
                         .currentValue(BackupKeys.BACKUP_DOWNLOAD_MAX_BYTES_PER_SECOND)));
-        schedule = new PointSchedule(context);
-        points = new PointParticipant(context, sources);
+        schedule = new PointSchedule(context, (job, point) -> verify(job, point).getDefectsCount() == 0);
+        damage = new DamageMemory(context);
+        forks = new ForkWatch(context);
+        points = new PointParticipant(context, sources, origin);
         restores = new RestoreParticipant(context, sources.groups());
         restoreSteps = new BrokerSteps(context);
     }
@@ -92,16 +102,20 @@ final class BackupJobs {
 
     /** On any thread. */
     void begin() {
-        if (context.config(BackupKeys.BACKUP_INTERVAL_MS) > 0)
-            shard.execute(this::checkSchedule);
+        shard.execute(this::checkSchedule);
     }
 
     private void checkSchedule() {
         if (isClosed)
             return;
         JobQueue queue = queueOf(BackupRequest.OperationCase.CREATE);
-        if (queue.running().isEmpty() && schedule.isDue())
-            queue.start(context.broker().randomness().nextLong(), job -> schedule.create(job, false));
+        if (schedule.isDue() && queue.running().isEmpty())
+            queue.start(context.broker().randomness().nextLong(),
+                    job -> forks.after(schedule.create(job, false)));
+        JobQueue surveys = queueOf(BackupRequest.OperationCase.STATUS);
+        if (schedule.coordinatorId() == context.brokerId() && forks.isDue() && surveys.running().isEmpty())
+            surveys.start(context.broker().randomness().nextLong(),
+                    _ -> forks.after(BackupResponse.getDefaultInstance()));
         shard.schedule(SCHEDULE_CHECK_MS, this::checkSchedule);
     }
 
@@ -117,17 +131,34 @@ final class BackupJobs {
         PointSelection selection = new PointSelection(context.catalog(), context.image());
         return switch (request.getOperationCase()) {
             case LIST -> selection.list(request.getList().getLimit(), context.newWindow());
-            case CREATE -> schedule.create(job, request.getCreate().getFull());
-            case VERIFY -> new PointVerifier(context.store(), selection.toVerify(request.getVerify()),
-                    context.newDownloads(job), job)
-                    .run(context.config(BackupKeys.BACKUP_PASSPHRASE));
-            case RESTORE -> new RestoreRun(context, restoreSteps, request.getRestore(), job).run();
+            case CREATE -> forks.after(schedule.create(job, request.getCreate().getFull()));
+            case VERIFY -> forks.after(verify(job, selection.toVerify(request.getVerify())));
+            case RESTORE -> forks.after(restore(request, job));
             case POINT_STEP -> responseOf(points.run(PointStep.parseFrom(request.getPointStep()), job));
             case RESTORE_STEP ->
                 responseOf(restores.run(RestoreStep.parseFrom(request.getRestoreStep()), job));
             case STATUS, OPERATION_NOT_SET ->
                 throw new IOException("The broker does not support this request: upgrade all nodes.");
         };
+    }
+
+    private BackupResponse verify(BackupJob job, RestorePoint point) throws IOException {
+        BackupResponse result = new PointVerifier(context.store(), point, context.newDownloads(job), job)
+                .run(context.config(BackupKeys.BACKUP_PASSPHRASE));
+        damage.verified(job, PointName.of(point), result.getDefectsList());
+        return result;
+    }
+
+    private BackupResponse restore(BackupRequest request, BackupJob job) throws IOException {
+        try {
+            BackupResponse result = new RestoreRun(context, restoreSteps, request.getRestore(), job).run();
+            damage.report(job, 0, Stream
+                    .concat(result.getDefectsList().stream(), result.getWarningsList().stream()).toList());
+            return result;
+        } catch (IOException e) {
+            damage.report(job, 0, List.of(JobQueue.describe(e)));
+            throw e;
+        }
     }
 
     private static BackupResponse responseOf(StepResult result) {
@@ -144,6 +175,9 @@ final class BackupJobs {
                 .setCoordinatorId(schedule.coordinatorId()).setProblem(schedule.problem())
                 .setNewestAgeMs(schedule.ageMs())
                 .setRestoringTopicCount(image.mirrors().beingRestored().size());
+        status.setDamage(DamageMemory.describeUnreplaced(image.backup()))
+                .setEarlierDamage(DamageMemory.describeReplaced(image.backup()));
+        forks.addTo(status);
         if (image.backup().hasNewest())
             status.setNewestPoint(PointName.of(image.backup().getNewest()).toString())
                     .setNewestTimeMs(image.backup().getNewest().getTimeMs());

@@ -3,6 +3,7 @@ package io.tidemark.broker.backup;
 import com.google.protobuf.TextFormat;
 import io.tidemark.broker.backup.job.JobQueue;
 import io.tidemark.broker.backup.point.CutSources;
+import io.tidemark.broker.backup.point.DiskOrigin;
 import io.tidemark.broker.backup.store.BackupKeys;
 import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.operation.NodeOperation;
@@ -41,16 +42,19 @@ public final class BackupService implements BrokerService {
     private final Shard shard;
     private final Optional<BackupJobs> jobs;
 
-    public BackupService(BrokerContext broker, CutSources sources, MirrorController controller, Disk disk,
+    public BackupService(BrokerContext broker, CutSources sources, DiskOrigin origin,
+            MirrorController controller, Disk disk,
             FaultHandler faults, long heapBytes) {
         shard = broker.metadataShard();
         NodeConfig config = broker.config();
         S3Connection s3 = new S3Connection(config.get(BackupKeys.BACKUP_S3_ENDPOINT),
                 config.get(BackupKeys.BACKUP_S3_REGION),
                 config.get(BackupKeys.BACKUP_S3_PATH_STYLE_ACCESS));
-        jobs = config.get(BackupKeys.BACKUP_URL).map(url -> new BackupJobs(broker, sources, controller,
-                new LazyStore(() -> ObjectStores.open(url, s3, disk, broker.clock(), broker.randomness())),
-                faults, heapBytes));
+        jobs = config.get(BackupKeys.BACKUP_URL)
+                .map(url -> new BackupJobs(broker, sources, origin, controller,
+                        new LazyStore(
+                                () -> ObjectStores.open(url, s3, disk, broker.clock(), broker.randomness())),
+                        faults, heapBytes));
     }
 
     /** A client with Alter could grant itself the right to read any topic, so its results hide none. */

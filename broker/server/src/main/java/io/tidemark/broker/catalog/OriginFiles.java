@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * copy of the files has another one, and a snapshot that is mounted beside the original has another path. Addresses are no
  * evidence, since all of them may change while the disks stay the same. Blocks.
  */
-record OriginFiles(Disk disk, List<Path> directories) {
+record OriginFiles(Disk disk, List<Path> directories, String name) {
     static final String NAME = "remote-storage.origin";
 
     private static final Logger LOG = LoggerFactory.getLogger(OriginFiles.class);
@@ -51,6 +51,24 @@ record OriginFiles(Disk disk, List<Path> directories) {
         directories = List.copyOf(directories);
     }
 
+    /** The files of remote storage. */
+    OriginFiles(Disk disk, List<Path> directories) {
+        this(disk, directories, NAME);
+    }
+
+    /** Whether a directory that can be read has the file. */
+    boolean isRecorded() {
+        for (Path directory : directories) {
+            try {
+                if (disk.exists(directory.resolve(name)))
+                    return true;
+            } catch (IOException e) {
+                LOG.debug("Failed to look for {}: {}", directory.resolve(name), e.toString());
+            }
+        }
+        return false;
+    }
+
     /**
      * Says why the directories are a copy; nothing if one of them is the original, or none has a record. One is enough,
      * since an operator may have replaced the other disks, and the original cannot run without it.
@@ -63,13 +81,13 @@ record OriginFiles(Disk disk, List<Path> directories) {
             try {
                 read(directory).ifPresent(found::add);
             } catch (DamagedObjectException | CorruptStateFileException e) {
-                evidence.add(directory.resolve(NAME) + " is damaged");
+                evidence.add(directory.resolve(name) + " is damaged");
             } catch (IOException e) {
                 failures.add(e);
             }
         }
         if (failures.size() == directories.size())
-            throw new IOException("Failed to read " + NAME + ": " + failures.getFirst(), failures.getFirst());
+            throw new IOException("Failed to read " + name + ": " + failures.getFirst(), failures.getFirst());
         List<String> paths = found.stream().map(each -> each.actual.directory()).toList();
         for (Found each : found) {
             Optional<String> difference = each.difference(paths);
@@ -81,7 +99,7 @@ record OriginFiles(Disk disk, List<Path> directories) {
     }
 
     private Optional<Found> read(Path directory) throws IOException, CorruptStateFileException {
-        Path path = directory.resolve(NAME);
+        Path path = directory.resolve(name);
         ByteBuffer content = new AtomicFile(disk, path).read(MAX_BYTES);
         if (content == null)
             return Optional.empty();
@@ -95,14 +113,14 @@ record OriginFiles(Disk disk, List<Path> directories) {
             try {
                 write(directory);
             } catch (IOException e) {
-                LOG.warn("Failed to write {}: {}", directory.resolve(NAME), e.toString());
+                LOG.warn("Failed to write {}: {}", directory.resolve(name), e.toString());
             }
         }
     }
 
     /** Replaces the file as {@link AtomicFile} does, which needs the content before the new file exists. */
     private void write(Path directory) throws IOException {
-        Path temporary = directory.resolve(NAME + AtomicFile.TEMPORARY_SUFFIX);
+        Path temporary = directory.resolve(name + AtomicFile.TEMPORARY_SUFFIX);
         disk.delete(temporary);
         try (DiskFile file = disk.open(temporary, Disk.Mode.APPEND)) {
             long modifiedMs = disk.modifiedMs(temporary) - BACKDATING_MS;
@@ -111,7 +129,7 @@ record OriginFiles(Disk disk, List<Path> directories) {
             file.force();
             disk.setModifiedMs(temporary, modifiedMs);
         }
-        disk.rename(temporary, directory.resolve(NAME));
+        disk.rename(temporary, directory.resolve(name));
         disk.syncDirectory(directory);
     }
 }

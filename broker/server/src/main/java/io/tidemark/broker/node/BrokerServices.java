@@ -10,6 +10,7 @@ import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
 import io.tidemark.broker.backup.BackupService;
 import io.tidemark.broker.backup.point.CutSources;
+import io.tidemark.broker.catalog.BackupOrigin;
 import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.deleted.DeletedTopicService;
@@ -99,6 +100,7 @@ final class BrokerServices {
                 new BackupService(broker,
                         new CutSources(groups.coordinators(), share.states(), transactions.commitPauses(),
                                 transactions.interrupted()),
+                        new BackupOrigin(context.environment().disk(), context.config().logDirs()),
                         mirrors, context.environment().disk(), faults, heapBytes),
                 new HostedLogService(replicas.host(), context.images()),
                 new BackpressureService(replicas.host()), new InternalTopicService(broker),

@@ -13,13 +13,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows the state of the backup, without reaching the store. */
-@Command(name = "status", description = "Shows the newest restore point. Exits with 1 if there is none, or if the last attempt has failed.", footer = {
+@Command(name = "status", description = "Shows the newest restore point. Exits with 1 if there is none, if the last attempt has failed, or if lost objects are not replaced yet.", footer = {
     "", "Example:", "  tidemark backup status"})
 final class BackupStatusCommand extends ConnectingCommand {
     record BackupLine(String url, long intervalMs, long retentionMs, boolean storesSecrets, int coordinator,
             Optional<String> newestPoint,
             Optional<Long> timeMs, Optional<Long> ageMs, Optional<String> running, Optional<String> problem,
-            int restoringTopics) {}
+            int restoringTopics, Optional<String> damage, Optional<String> earlierDamage,
+            Optional<String> newHistory, Optional<String> secondWriter) {}
 
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;
@@ -32,20 +33,27 @@ final class BackupStatusCommand extends ConnectingCommand {
                 new JsonLines(out()).write(line);
             else
                 print(line);
-            return line.newestPoint().isPresent() && line.problem().isEmpty() ? 0 : 1;
+            return line.newestPoint().isPresent() && line.problem().isEmpty() && line.damage().isEmpty() ? 0
+                    : 1;
         }
     }
 
     private static BackupLine lineOf(BackupStatus status) {
-        Optional<String> newest = Optional.of(status.getNewestPoint()).filter(each -> !each.isEmpty());
+        Optional<String> newest = unlessEmpty(status.getNewestPoint());
         return new BackupLine(status.getUrl(), status.getIntervalMs(), status.getRetentionMs(),
                 status.getStoresSecrets(),
                 status.getCoordinatorId(), newest, newest.map(_ -> status.getNewestTimeMs()),
                 newest.map(_ -> status.getNewestAgeMs()),
                 status.hasRunning() ? Optional.of(BackupClient.describe(status.getRunning()))
                         : Optional.empty(),
-                Optional.of(status.getProblem()).filter(each -> !each.isEmpty()),
-                status.getRestoringTopicCount());
+                unlessEmpty(status.getProblem()), status.getRestoringTopicCount(),
+                unlessEmpty(status.getDamage()),
+                unlessEmpty(status.getEarlierDamage()), unlessEmpty(status.getNewHistory()),
+                unlessEmpty(status.getSecondWriter()));
+    }
+
+    private static Optional<String> unlessEmpty(String text) {
+        return Optional.of(text).filter(each -> !each.isEmpty());
     }
 
     private void print(BackupLine line) {
@@ -63,6 +71,10 @@ final class BackupStatusCommand extends ConnectingCommand {
                         .orElse("none"));
         line.running().ifPresent(each -> row("Running", each));
         line.problem().ifPresent(each -> row("Problem", each));
+        line.damage().ifPresent(each -> row("Damage", each));
+        line.earlierDamage().ifPresent(each -> row("Older points", each));
+        line.newHistory().ifPresent(each -> row("New history", each));
+        line.secondWriter().ifPresent(each -> row("Second writer", each));
         if (line.restoringTopics() > 0)
             row("Restore", ConsoleText.count(line.restoringTopics(), "topic")
                     + " unfinished; if no restore is running, repeat its command");

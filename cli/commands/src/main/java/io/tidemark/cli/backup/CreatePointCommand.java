@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(name = "create", description = "Makes a restore point with all that was committed before this command, and waits until it is stored.", footer = {
     "", "Example:", "  tidemark backup create"})
 final class CreatePointCommand extends BackupJobCommand {
-    @Option(names = "--full", description = "Upload all records again, as after 'tidemark backup verify' has found damage.")
+    @Option(names = "--full", description = "Upload all records again, so that the point shares no object with earlier ones.")
     private boolean full;
 
     @Override

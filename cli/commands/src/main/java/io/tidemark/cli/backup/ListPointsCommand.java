@@ -8,7 +8,9 @@ import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.PointListing;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,8 +30,7 @@ final class ListPointsCommand extends BackupJobCommand {
 
     @Override
     void print(BackupResponse result) {
-        List<PointLine> lines = result.getPointsList().stream().map(PointLine::of)
-                .sorted(Comparator.comparingLong(PointLine::timeMs)).toList();
+        List<PointLine> lines = inOrder(result.getPointsList().stream().map(PointLine::of).toList());
         if (json) {
             lines.forEach(new JsonLines(out())::write);
             return;
@@ -39,5 +40,14 @@ final class ListPointsCommand extends BackupJobCommand {
                 each.clusterId(), each.topics(),
                 each.partitions(), DataSize.format(each.bytes()), DataSize.format(each.uploadedBytes())));
         table.print(out(), "");
+    }
+
+    /** Keeps the broker's order within each history, since a clock may have been wrong. */
+    static List<PointLine> inOrder(List<PointLine> lines) {
+        return lines.stream()
+                .collect(Collectors.groupingBy(each -> each.point().replaceFirst("-.*", ""),
+                        LinkedHashMap::new, Collectors.toList()))
+                .values().stream().sorted(Comparator.comparingLong(history -> history.getLast().timeMs()))
+                .flatMap(List::stream).toList();
     }
 }

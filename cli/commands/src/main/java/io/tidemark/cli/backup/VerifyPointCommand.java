@@ -33,6 +33,6 @@ final class VerifyPointCommand extends BackupJobCommand {
         else
             out().println("Restore point " + nameAndTime(point) + (isIntact ? " is intact: " + contents(point)
                     : " has " + ConsoleText.count(result.getDefectsCount(), "defect")
-                            + ", which later points may share; run 'tidemark backup create --full'"));
+                            + ", which later points may share; see 'tidemark backup status', or run 'tidemark backup create --full'"));
     }
 }

@@ -51,7 +51,7 @@ public record BackupContext(BrokerContext broker, MirrorController controller, O
     }
 
     public PointCatalog catalog() {
-        return new PointCatalog(store);
+        return new PointCatalog(store, clock()::wallMs);
     }
 
     public TransferWindow newWindow() {

@@ -43,6 +43,9 @@ final class KnownCopies {
     /** The first block that was stored for the current point. */
     private @Nullable BlockAddress firstUpload;
 
+    /** The lost objects, to which no copy refers. */
+    private Set<Long> avoided = Set.of();
+
     KnownCopies(ObjectStore store) {
         this.store = store;
     }
@@ -59,6 +62,11 @@ final class KnownCopies {
         }
         current = wanted;
         successor = null;
+        Set<Long> lost = Set.copyOf(step.getLostObjectsList());
+        if (!lost.equals(avoided))
+            for (var each : copies.entrySet())
+                each.setValue(beforeLoss(each.getValue(), step, lost));
+        avoided = lost;
         Set<PartitionId> unknown = led.stream().filter(each -> !copies.containsKey(each))
                 .collect(Collectors.toSet());
         if (!unknown.isEmpty() && step.hasParentAttempt())
@@ -79,11 +87,42 @@ final class KnownCopies {
                 throw new TransientFailure("Another broker has replaced the previous restore point.");
             new BlockReader(store, step.getHistory()).forEachLog(parent, log -> {
                 if (wanted.contains(PartitionId.of(log)))
-                    put(log);
+                    put(beforeLoss(log, step, avoided));
             });
         } catch (DamagedObjectException e) {
             LOG.warn("Backing up some partitions from their start. {}", e.getMessage());
         }
+    }
+
+    /** Returns a copy up to its first extent that needs a lost object, so that the rest is read from the log again. */
+    private SavedLog beforeLoss(SavedLog copy, PointStep step, Set<Long> lost) throws IOException {
+        if (lost.isEmpty())
+            return copy;
+        BlockReader blocks = new BlockReader(store, step.getHistory());
+        for (int i = 0; i < copy.getExtentsCount(); i++) {
+            if (needsAny(copy.getExtents(i), lost, blocks))
+                return copy.toBuilder().clearExtents().addAllExtents(copy.getExtentsList().subList(0, i))
+                        .setEndOffset(Math.max(copy.getStartOffset(), copy.getExtents(i).getBaseOffset()))
+                        .build();
+        }
+        return copy;
+    }
+
+    private static boolean needsAny(LogExtent extent, Set<Long> lost, BlockReader blocks) throws IOException {
+        try {
+            return lost.contains(extent.getBlock().getObject())
+                    || blocks.expand(extent).stream()
+                            .anyMatch(each -> lost.contains(each.getBlock().getObject()));
+        } catch (DamagedObjectException _) {
+            return true;
+        }
+    }
+
+    /** Forgets all copies; the next step reads those of the previous point from the store. */
+    void clear() {
+        copies.clear();
+        current = null;
+        successor = null;
     }
 
     static PointName pointOf(PointStep step) {

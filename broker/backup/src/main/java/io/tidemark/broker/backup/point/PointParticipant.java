@@ -15,6 +15,7 @@ import io.tidemark.broker.backup.store.SavedRange;
 import io.tidemark.replication.log.LogPin;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -29,13 +30,18 @@ public final class PointParticipant {
 
     private final BackupContext context;
     private final CutSources sources;
+    private final DiskOrigin origin;
     private final KnownCopies copies;
     private @Nullable LocalCut cut;
     private int lastPhase;
 
-    public PointParticipant(BackupContext context, CutSources sources) {
+    /** Holds for this process even if a full disk has refused the record. */
+    private boolean isOriginal;
+
+    public PointParticipant(BackupContext context, CutSources sources, DiskOrigin origin) {
         this.context = context;
         this.sources = sources;
+        this.origin = origin;
         copies = new KnownCopies(context.store());
     }
 
@@ -49,7 +55,7 @@ public final class PointParticipant {
             case NOTE_ENDS -> advance(step).noteEnds(job, copies, step.getMetadataEndOffset());
             case RESUME_COMMITS -> result.addAllPartitions(advance(step).resumeCommits(job, copies));
             case COPY_REST -> copyRest(advance(step), step, job, result);
-            case ABANDON -> abandon(step);
+            case ABANDON -> abandon(step, result);
             case PHASE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IOException("It lacks a phase of the backup: upgrade all nodes.");
         }
@@ -70,9 +76,32 @@ public final class PointParticipant {
         return cut;
     }
 
-    private void abandon(PointStep step) {
+    private void abandon(PointStep step, StepResult.Builder result) throws IOException {
         if (cut != null && cut.isOf(step))
             closeCut();
+        switch (step.getErrand()) {
+            case REPORT_ORIGIN -> reportOrigin(result);
+            case RECORD_ORIGIN -> recordOrigin();
+            case FORGET_UPLOADS -> copies.clear();
+            case ERRAND_UNSPECIFIED, UNRECOGNIZED -> {
+                return;
+            }
+        }
+        result.addErrandBrokers(context.brokerId());
+    }
+
+    private void reportOrigin(StepResult.Builder result) throws IOException {
+        Optional<String> evidence = isOriginal ? Optional.empty() : origin.evidenceOfCopy();
+        if (evidence.isPresent())
+            result.addEvidenceOfCopies("broker " + context.brokerId() + ": " + evidence.get());
+        else if (isOriginal || origin.isRecorded())
+            result.addOriginalBrokers(context.brokerId());
+    }
+
+    private void recordOrigin() {
+        if (!isOriginal)
+            origin.record();
+        isOriginal = true;
     }
 
     private void closeCut() {

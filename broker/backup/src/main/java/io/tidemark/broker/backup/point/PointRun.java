@@ -19,19 +19,13 @@ import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.broker.backup.store.SecretCipher;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
-import io.tidemark.common.metadata.record.BackupChanged;
-import io.tidemark.common.metadata.record.PointIdentity;
 import io.tidemark.common.mirror.BackupChange;
-import io.tidemark.common.mirror.PointAttempt;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.replication.objectstore.DamagedObjectException;
-import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One attempt at a restore point, on the coordinator. Used by the thread of its job. */
 record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCipher> cipher, BackupJob job) {
@@ -39,13 +33,11 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
     private static final int SHORT_COPY_MS = 10_000;
     private static final int MAX_BULK_COPIES = 4;
 
-    private static final Logger LOG = LoggerFactory.getLogger(PointRun.class);
-
     /** Returns the point once it is in the store and in the metadata. */
-    RestorePoint run(boolean isFull) throws IOException {
-        context.requireLevel();
-        requireLeaders();
-        PointStep attempt = begin(isFull);
+    RestorePoint run(PointPlan plan) throws IOException {
+        if (plan.fork().isPresent())
+            context.catalog().forks().publish(plan.fork().get());
+        PointStep attempt = plan.step();
         copyBulk(attempt);
         RestorePoint point;
         try {
@@ -59,60 +51,17 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         }
         if (!context.catalog().publish(point))
             throw new TransientFailure("Another broker has made a restore point meanwhile.");
-        recordComplete(PointSuccession.identityOf(point));
+        context.change(job, BackupChange.newBuilder().setComplete(PointSuccession.identityOf(point)));
         return point;
     }
 
-    private void requireLeaders() throws TransientFailure {
+    void requireLeaders() throws TransientFailure {
         ClusterImage image = context.image();
         LeaderReports.requireLeaders(TopicScope.inCut(image, TopicScope.saved(image, excludedTopics())));
     }
 
     private String excludedTopics() {
         return context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS);
-    }
-
-    private PointStep begin(boolean isFull) throws IOException {
-        PointSuccession succession = new PointSuccession(context.catalog(), context.broker().randomness());
-        BackupChanged state = context.synchronize(job).backup();
-        PointStep.Builder step = succession.next(state);
-        // Only now, so that a point of this cluster that arrives late is not taken for another one's.
-        Optional<PointIdentity> unrecorded = succession.unrecorded(state);
-        if (unrecorded.isPresent()) {
-            recordComplete(unrecorded.get());
-            throw new TransientFailure("An earlier attempt has completed a restore point meanwhile.");
-        }
-        if (state.hasNewest() && step.getNumber() == 1) {
-            if (!isFull)
-                requireMounted();
-            LOG.warn(
-                    "Beginning the backup history {}: the store lacks the restore point {}, or a copy of this "
-                            + "cluster has continued it",
-                    step.getHistory(), PointName.of(state.getNewest()));
-        }
-        if (isFull)
-            step.clearParentAttempt();
-        step.setAttempt(context.broker().randomness().nextLong()).setExcludedTopics(excludedTopics())
-                .setMaxPauseMs(context.config(BackupKeys.BACKUP_COMMIT_PAUSE_MAX_MS));
-        context.change(job,
-                BackupChange.newBuilder().setBegin(PointAttempt.newBuilder().setNewest(state.getNewest())
-                        .setAttempt(PointIdentity.newBuilder().setHistory(step.getHistory())
-                                .setNumber(step.getNumber()).setAttempt(step.getAttempt()))));
-        return step.build();
-    }
-
-    /** After a restart, only the metadata can tell an empty mount point from a new store. */
-    private void requireMounted() throws IOException {
-        if (context.config(BackupKeys.BACKUP_URL)
-                .orElseThrow() instanceof RemoteStorageUrl.Directory directory
-                && context.catalog().list().isEmpty())
-            throw new IOException("The directory " + directory.path()
-                    + " of backup.url has none of this cluster's restore points: mount its file system, "
-                    + "or begin a new history there with 'tidemark backup create --full'.");
-    }
-
-    private void recordComplete(PointIdentity point) throws IOException {
-        context.change(job, BackupChange.newBuilder().setComplete(point));
     }
 
     private void copyBulk(PointStep attempt) throws IOException {
@@ -153,7 +102,7 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         RestorePoint.Builder point = RestorePoint.newBuilder().setHistory(attempt.getHistory())
                 .setNumber(attempt.getNumber())
                 .setAttempt(attempt.getAttempt()).setClusterId(image.clusterId())
-                .setTimeMs(Math.max(context.clock().agreedMs(), image.backup().getNewest().getTimeMs() + 1))
+                .setTimeMs(context.clock().agreedMs())
                 .setMetadataVersion(image.features().level(KnownFeatures.METADATA_VERSION));
         return attempt.hasParentAttempt() ? point.setParentAttempt(attempt.getParentAttempt()) : point;
     }

@@ -4,19 +4,20 @@ import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.job.BrokerSteps;
 import io.tidemark.broker.backup.job.JobQueue;
+import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.job.TransientFailure;
 import io.tidemark.broker.backup.store.BackupKeys;
+import io.tidemark.broker.backup.store.HistoryFork;
 import io.tidemark.broker.backup.store.PointCatalog;
-import io.tidemark.broker.backup.store.PointExpiry;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SecretCipher;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.status.BackupResponse;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,30 +39,39 @@ public final class PointSchedule {
     private static final int MAX_BACKOFF_MS = 60_000;
     private static final int MAX_NAMED_TOPICS = 10;
 
-    /** Expiry lists all objects, so it runs only so often in each retention time, but at least hourly. */
-    private static final int EXPIRIES_PER_RETENTION = 8;
-    private static final long MAX_EXPIRY_INTERVAL_MS = 3_600_000;
-
     private static final Logger LOG = LoggerFactory.getLogger(PointSchedule.class);
+
+    /** Downloads and checks all of a point. */
+    public interface Verification {
+        boolean isIntact(BackupJob job, RestorePoint point) throws IOException;
+    }
+
+    private record MadePoint(PointPlan plan, RestorePoint point) {}
 
     private final BackupContext context;
     private final BrokerSteps brokers;
+    private final BrokerErrands errands;
+    private final PointAges ages;
+    private final PointRetention retention;
+    private final DamageSearch damage;
     private final Optional<SecretCipher> cipher;
     private final Backoff backoff;
     private final long startedMs;
     private final AtomicLong failures = new AtomicLong();
     private volatile BackupProblem problem = BackupProblem.NONE;
     private volatile long notBeforeMs;
-    private long nextExpiryMs;
 
-    public PointSchedule(BackupContext context) {
+    public PointSchedule(BackupContext context, Verification verification) {
         this.context = context;
         brokers = new BrokerSteps(context);
+        errands = new BrokerErrands(context, brokers);
+        ages = new PointAges(context.clock(), context.config(BackupKeys.BACKUP_INTERVAL_MS));
+        retention = new PointRetention(context, errands, ages, verification);
+        damage = new DamageSearch(context);
         cipher = context.config(BackupKeys.BACKUP_PASSPHRASE).map(SecretCipher::new);
         backoff = new Backoff(context.broker().randomness(), FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
         startedMs = context.clock().monotonicMs();
         notBeforeMs = startedMs;
-        nextExpiryMs = startedMs;
     }
 
     /** Returns -1 if all brokers are fenced. */
@@ -73,16 +83,22 @@ public final class PointSchedule {
     public long ageMs() {
         ClusterImage image = context.image();
         if (image.backup().hasNewest())
-            return Math.abs(context.clock().wallMs() - image.backup().getNewest().getTimeMs());
+            return ages.observe(image.backup().getNewest());
         return image.topics().size() == 0 ? 0 : context.clock().monotonicMs() - startedMs;
     }
 
-    /** A new cluster begins no history while it is empty or being restored. */
+    /**
+     * Called every second on each broker, which so learns when the points are made. A new cluster begins no history while
+     * it is empty or being restored.
+     */
     public boolean isDue() {
+        long ageMs = ageMs();
+        long intervalMs = context.config(BackupKeys.BACKUP_INTERVAL_MS);
         ClusterImage image = context.image();
-        if (coordinatorId() != context.brokerId() || context.clock().monotonicMs() < notBeforeMs)
+        if (intervalMs == 0 || coordinatorId() != context.brokerId()
+                || context.clock().monotonicMs() < notBeforeMs)
             return false;
-        return image.backup().hasNewest() ? ageMs() >= context.config(BackupKeys.BACKUP_INTERVAL_MS)
+        return image.backup().hasNewest() ? ageMs >= intervalMs || ages.isUndated(image.backup().getNewest())
                 : image.topics().all().stream().anyMatch(each -> !Topic.isInternal(each.name())
                         && !image.mirrors().isBeingRestored(each.id()));
     }
@@ -99,17 +115,18 @@ public final class PointSchedule {
     /** Makes a point, as the body of a job. */
     public BackupResponse create(BackupJob job, boolean isFull) throws IOException {
         long beganMs = context.clock().monotonicMs();
-        RestorePoint point;
-        List<String> undeleted;
+        MadePoint made;
+        List<String> warnings;
         try {
-            point = attempt(job, isFull);
-            undeleted = undeletedOutside(point);
+            made = attempt(job, isFull);
+            warnings = warningsOf(made);
         } catch (IOException | RuntimeException e) {
             failures.incrementAndGet();
             notBeforeMs = context.clock().monotonicMs() + backoff.nextMs();
             report("Failed to make a restore point. ", e);
             throw e;
         }
+        RestorePoint point = made.point();
         LOG.info("Completed restore point {} in {} ms: {} partitions with {} bytes, uploaded {} bytes",
                 PointName.of(point),
                 context.clock().monotonicMs() - beganMs, point.getPartitionCount(), point.getRecordBytes(),
@@ -118,16 +135,23 @@ public final class PointSchedule {
         backoff.reset();
         // Limits the rate of points even if the wall clock is wrong.
         notBeforeMs = beganMs + Math.min(context.config(BackupKeys.BACKUP_INTERVAL_MS), Integer.MAX_VALUE);
-        expire(job, PointName.of(point));
-        BackupResponse.Builder response = BackupResponse.newBuilder()
-                .addPoints(PointCatalog.summaryOf(point));
-        if (point.getOmittedSecretCount() > 0)
-            response.addWarnings(
-                    "The point lacks the users, mirrors and secret configs: set backup.passphrase.");
-        for (String each : undeleted)
-            response.addWarnings("The point lacks the topic " + each
+        conclude(job, made);
+        return BackupResponse.newBuilder().addPoints(PointCatalog.summaryOf(point)).addAllWarnings(warnings)
+                .build();
+    }
+
+    private List<String> warningsOf(MadePoint made) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        made.plan().fork().filter(HistoryFork::hasParent).map(ForkSurvey::ofOrigin).ifPresent(warnings::add);
+        if (!made.plan().lostObjects().isEmpty())
+            warnings.add(DamageMemory.describeReplaced(made.plan().lostObjects(), made.plan().name()));
+        warnings.forEach(each -> LOG.warn("{}", each));
+        if (made.point().getOmittedSecretCount() > 0)
+            warnings.add("The point lacks the users, mirrors and secret configs: set backup.passphrase.");
+        for (String each : undeletedOutside(made.point()))
+            warnings.add("The point lacks the topic " + each
                     + ", which was undeleted meanwhile: make another one.");
-        return response.build();
+        return warnings;
     }
 
     /** Returns the topics that exist again, but were deleted when the point needed them. */
@@ -143,12 +167,12 @@ public final class PointSchedule {
         return namesById.values().stream().sorted().limit(MAX_NAMED_TOPICS).toList();
     }
 
-    private RestorePoint attempt(BackupJob job, boolean isFull) throws IOException {
+    private MadePoint attempt(BackupJob job, boolean isFull) throws IOException {
         for (int attempts = 1;; attempts++) {
             if (coordinatorId() != context.brokerId())
                 throw new TransientFailure("Another broker makes the restore points now: try again.");
             try {
-                return new PointRun(context, brokers, cipher, job).run(isFull);
+                return attemptOnce(job, isFull);
             } catch (TransientFailure e) {
                 if (attempts == MAX_ATTEMPTS)
                     throw e;
@@ -158,30 +182,47 @@ public final class PointSchedule {
         }
     }
 
-    private void expire(BackupJob job, PointName newest) {
-        long retentionMs = context.config(BackupKeys.BACKUP_RETENTION_MS);
-        if (retentionMs < 0 || context.clock().monotonicMs() < nextExpiryMs)
-            return;
-        job.enter("Deleting expired points", 0);
+    private MadePoint attemptOnce(BackupJob job, boolean isFull) throws IOException {
+        context.requireLevel();
+        PointRun run = new PointRun(context, brokers, cipher, job);
+        run.requireLeaders();
+        PointPlan plan = new PointPlanner(context, errands, damage, job).plan(isFull);
         try {
-            new PointExpiry(context.store()).run(newest, oldestInUse(newest),
-                    context.clock().agreedMs() - retentionMs);
-            nextExpiryMs = context.clock().monotonicMs()
-                    + Math.min(retentionMs / EXPIRIES_PER_RETENTION, MAX_EXPIRY_INTERVAL_MS);
+            return new MadePoint(plan, run.run(plan));
         } catch (IOException e) {
-            report("Failed to delete expired restore points. ", e);
+            if (!(e instanceof TransientFailure) && makeRoom(job, plan, e))
+                throw new TransientFailure(JobQueue.describe(e));
+            if (PointRetention.showsFullStore(e))
+                throw new IOException("The store of backup.url is full (" + JobQueue.describe(e)
+                        + "), and nothing in it may be deleted yet: add space, or lower backup.retention.ms.",
+                        e);
+            throw e;
         }
     }
 
-    /** Returns the number of the oldest point that an unfinished restore into this cluster needs, or the newest. */
-    private long oldestInUse(PointName newest) throws IOException {
-        long oldest = newest.number();
-        for (MirroredTopicChanged each : context.image().mirrors().beingRestored()) {
-            PointName used = PointName.parse(each.getRestorePoint());
-            if (used.history().equals(newest.history()))
-                oldest = Math.min(oldest, used.number());
+    private boolean makeRoom(BackupJob job, PointPlan failed, IOException cause) {
+        try {
+            return retention.makeRoom(job, failed, cause);
+        } catch (IOException e) {
+            LOG.warn("Failed to free space in the backup. {}", JobQueue.describe(e));
+            return false;
         }
-        return oldest;
+    }
+
+    /** The point is complete, whatever fails here. */
+    private void conclude(BackupJob job, MadePoint made) {
+        new DamageMemory(context).replaced(job, made.plan().lostObjects(), made.point().getNumber());
+        try {
+            errands.run(job, PointStep.Errand.RECORD_ORIGIN);
+        } catch (IOException e) {
+            LOG.warn("Failed to record the brokers' disks as the writers of the backup. {}",
+                    JobQueue.describe(e));
+        }
+        try {
+            retention.expire(job, PointSuccession.identityOf(made.point()));
+        } catch (IOException e) {
+            report("Failed to delete expired restore points. ", e);
+        }
     }
 
     private void report(String what, Exception cause) {

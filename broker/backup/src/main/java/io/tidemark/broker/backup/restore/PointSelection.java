@@ -1,6 +1,7 @@
 package io.tidemark.broker.backup.restore;
 
 import io.tidemark.broker.backup.store.BlockReader;
+import io.tidemark.broker.backup.store.HistoryFork;
 import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
@@ -19,11 +20,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Finds the point that an operator means. It refuses if that is ambiguous, or if that point may be an unreadable one. */
 public record PointSelection(PointCatalog catalog, ClusterImage image) {
     /** The most points in a list, and the most that are searched for a topic. */
     static final int MAX_POINTS = 2_000;
+
+    /** The most histories whose beginnings a list explains. */
+    private static final int MAX_EXPLAINED = 32;
 
     private static final String SEE_LIST = "'tidemark backup list' shows all points.";
 
@@ -40,6 +45,11 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
                             () -> response.addDefects("The object " + name.objectName()
                                     + " is damaged, or has just expired.")));
         downloads.drain();
+        for (String history : shown.stream().map(PointName::history).distinct().limit(MAX_EXPLAINED).toList())
+            catalog.forks().originOf(history).filter(HistoryFork::hasParent)
+                    .ifPresent(fork -> response
+                            .addWarnings("A cluster has begun the history " + history + " after "
+                                    + fork.parent() + ", since " + fork.reason() + "."));
         int omitted = histories.stream().mapToInt(List::size).sum() - shown.size();
         if (omitted > 0)
             response.addWarnings("Further points are not shown (" + omitted + "): raise --limit, up to "
@@ -62,6 +72,20 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
         return wantsNewest && arguments.hasTopic() ? lastWith(arguments.getTopic(), point) : point;
     }
 
+    /** Returns the point after one that a selector has selected: never a second writer's, unless its history is named. */
+    RestorePoint successorOf(PointName point, PointSelector selector) throws IOException {
+        List<OwnHistory> own = OwnHistory.of(catalog, image);
+        for (int i = 0; i < own.size(); i++) {
+            if (!own.get(i).last().equals(point)
+                    || !(selector.getHistory().isEmpty() || own.get(i).isShared()))
+                continue;
+            if (i > 0 && selector.getHistory().isEmpty())
+                return catalog.read(new PointName(own.get(i - 1).last().history(), 1));
+            own.get(i).requireOwn(point.next());
+        }
+        return catalog.read(point.next());
+    }
+
     /** Returns the point of an earlier run of this restore, so that a repetition does not take a newer one. */
     private Optional<String> begunFrom(RestoreArguments arguments) {
         if (!arguments.hasTopic())
@@ -78,38 +102,76 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
     private RestorePoint select(PointSelector selector, boolean prefersOwn) throws IOException {
         if (!selector.getPoint().isEmpty())
             return catalog.read(PointName.parse(selector.getPoint()));
-        List<PointName> points = withUnlisted(history(selector.getHistory(), prefersOwn));
-        if (!selector.hasAtMs())
-            return catalog.read(points.getLast());
-        RestorePoint point = catalog.lastUpTo(points, selector.getAtMs()).orElseThrow(() -> new IOException(
-                "No restore point is as old as " + Instant.ofEpochMilli(selector.getAtMs()) + ". "
-                        + SEE_LIST));
-        // The search has skipped points that are unlisted or unreadable.
-        while (point.getNumber() < points.getLast().number()) {
-            RestorePoint next = catalog.read(PointName.of(point).next());
-            if (next.getTimeMs() > selector.getAtMs())
+        List<OwnHistory> own = OwnHistory.of(catalog, image);
+        SortedMap<String, List<PointName>> histories = catalog.list();
+        boolean isNamed = !selector.getHistory().isEmpty();
+        List<String> searched = !isNamed && prefersOwn && !own.isEmpty()
+                ? ownHistories(own, histories.keySet())
+                : List.of(onlyHistory(selector.getHistory(), histories.keySet()));
+        for (String history : searched) {
+            List<PointName> points = withUnlisted(histories.getOrDefault(history, List.of()));
+            Optional<OwnHistory> written = own.stream()
+                    .filter(each -> each.last().history().equals(history) && (!isNamed || each.isShared()))
+                    .findFirst();
+            Optional<RestorePoint> point = written.isPresent() ? selectOwn(selector, points, written.get())
+                    : selectAmong(selector, points);
+            if (point.isPresent())
+                return point.get();
+            // The point that is meant has expired, and the former history has only older ones.
+            if (points.getFirst().number() > 1)
                 break;
-            point = next;
         }
-        return point;
+        throw new IOException(
+                "No restore point is as old as " + Instant.ofEpochMilli(selector.getAtMs()) + ". "
+                        + SEE_LIST);
     }
 
-    private List<PointName> history(String wanted, boolean prefersOwn) throws IOException {
-        SortedMap<String, List<PointName>> histories = catalog.list();
-        String own = image.backup().getNewest().getHistory();
-        boolean wantsOwn = wanted.isEmpty() && prefersOwn && image.backup().hasNewest();
-        if (wantsOwn && !histories.containsKey(own))
-            throw new IOException("The backup lacks this cluster's history " + own
-                    + ": check backup.url, or choose another one with --history. " + SEE_LIST);
-        if (wantsOwn || !wanted.isEmpty())
-            histories.keySet().retainAll(Set.of(wanted.isEmpty() ? own : wanted));
+    /** Leaves out the points of a second writer, but refuses where the operator may mean one of them. */
+    private Optional<RestorePoint> selectOwn(PointSelector selector, List<PointName> points, OwnHistory own)
+            throws IOException {
+        if (own.isUncertain() || !selector.getHistory().isEmpty()) {
+            Optional<RestorePoint> point = selectAmong(selector, points);
+            if (point.isPresent())
+                own.requireOwn(PointName.of(point.get()));
+            return point;
+        }
+        return selectAmong(selector,
+                Stream.concat(points.stream().filter(own::has), Stream.of(own.last())).distinct().toList());
+    }
+
+    private Optional<RestorePoint> selectAmong(PointSelector selector, List<PointName> points)
+            throws IOException {
+        return selector.hasAtMs() ? catalog.lastUpTo(points, selector.getAtMs())
+                : Optional.of(catalog.read(points.getLast()));
+    }
+
+    private static List<String> ownHistories(List<OwnHistory> own, Set<String> stored) throws IOException {
+        List<String> histories = own.stream().map(each -> each.last().history()).takeWhile(stored::contains)
+                .toList();
         if (histories.isEmpty())
-            throw new IOException(wanted.isEmpty() ? "The backup has no restore point: check backup.url."
-                    : "The backup has no such history. " + SEE_LIST);
-        if (histories.size() > 1)
-            throw new IOException("The backup has several histories: choose one of "
-                    + String.join(", ", histories.keySet()) + " with --history. " + SEE_LIST);
-        return histories.firstEntry().getValue();
+            throw new IOException("The backup lacks this cluster's history " + own.getFirst().last().history()
+                    + ": check backup.url, or choose another one with --history. " + SEE_LIST);
+        return histories;
+    }
+
+    private String onlyHistory(String wanted, Set<String> stored) throws IOException {
+        if (!wanted.isEmpty() && !stored.contains(wanted))
+            throw new IOException("The backup has no such history. " + SEE_LIST);
+        if (!wanted.isEmpty())
+            return wanted;
+        if (stored.isEmpty())
+            throw new IOException("The backup has no restore point: check backup.url.");
+        if (stored.size() > 1)
+            throw new IOException(
+                    "The backup has several histories: choose one of " + String.join(", ", stored)
+                            + " with --history. " + SEE_LIST);
+        String history = stored.iterator().next();
+        for (HistoryFork fork : catalog.forks().branchesOf(history))
+            if (fork.cause() == HistoryFork.Cause.SECOND_WRITER)
+            throw new IOException(
+                    "Two clusters have written the history " + history + ", one of them only up to "
+                            + fork.parent() + ": choose with --point or --history. " + SEE_LIST);
+        return history;
     }
 
     /** Adds the points after the last listed one that the metadata or the store shows. */

@@ -3,6 +3,7 @@ package io.tidemark.broker.backup.store;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
+import io.tidemark.replication.objectstore.ArchivedObjectException;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
@@ -11,12 +12,24 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads the blocks of one history. Each method throws a {@link DamagedObjectException} that names the object if that is
- * missing or has other bytes than were written. Safe on any thread.
+ * missing, archived, or has other bytes than were written. Safe on any thread.
  */
 public record BlockReader(ObjectStore store, String history) {
+    /** Its groups are the number of the point and the id of the object. */
+    static final Pattern DATA_OBJECT = Pattern.compile("data/\\w+/(\\d{12})/([0-9a-f]{16})");
+
+    /** Returns the blocks that a point names itself. */
+    static List<BlockAddress> listsOf(RestorePoint point) {
+        return Stream.of(point.getTopicsList(), point.getLogsList(), point.getOffsetsList(),
+                point.getSettingsList(),
+                point.getSecretsList()).flatMap(List::stream).toList();
+    }
+
     static String folderOf(String history) {
         return "data/" + history + "/";
     }
@@ -40,20 +53,31 @@ public record BlockReader(ObjectStore store, String history) {
 
     private ByteBuffer download(BlockKind kind, BlockAddress block) throws IOException {
         String name = objectOf(block);
-        try {
-            ByteBuffer bytes = store
-                    .read(name, block.getPosition(), BlockKind.HEADER_BYTES + block.getLength()).slice();
-            ByteBuffer payload = kind.payloadOf(bytes, name);
-            if (BlockKind.checksumOf(bytes) != block.getCrc32C())
-                throw BlockKind.damaged(name, "it has the content of another object");
-            return payload;
-        } catch (NoSuchFileException _) {
-            throw missing(name);
-        }
+        ByteBuffer bytes = bytesOf(store, name, block.getPosition(),
+                BlockKind.HEADER_BYTES + block.getLength());
+        ByteBuffer payload = kind.payloadOf(bytes, name);
+        if (BlockKind.checksumOf(bytes) != block.getCrc32C())
+            throw BlockKind.damaged(name, "it has the content of another object");
+        return payload;
     }
 
-    static DamagedObjectException missing(String object) {
-        return new DamagedObjectException("The object " + object + " is missing.");
+    /** Reads only the last byte of a block. */
+    void requirePresent(BlockAddress block) throws IOException {
+        long end = (long) block.getPosition() + BlockKind.HEADER_BYTES + block.getLength();
+        if (!bytesOf(store, objectOf(block), end - 1, 1).hasRemaining())
+            throw BlockKind.damaged(objectOf(block), "it is too short");
+    }
+
+    /** To a restore, an archived object is as lost as a missing one. */
+    static ByteBuffer bytesOf(ObjectStore store, String object, long position, int length)
+            throws IOException {
+        try {
+            return store.read(object, position, length).slice();
+        } catch (NoSuchFileException _) {
+            throw new DamagedObjectException("The object " + object + " is missing.");
+        } catch (ArchivedObjectException e) {
+            throw new DamagedObjectException(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Passes on the messages of some blocks, of which one is in memory at a time. */

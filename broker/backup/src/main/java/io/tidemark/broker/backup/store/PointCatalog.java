@@ -5,17 +5,32 @@ import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
-/** The restore points in a store. Safe on any thread. */
-public record PointCatalog(ObjectStore store) {
+/**
+ * The restore points in a store. Safe on any thread.
+ *
+ * @param wallMs the present time
+ */
+public record PointCatalog(ObjectStore store, LongSupplier wallMs) {
     /** Room for the addresses of about 30 GiB of topics, logs and offsets. */
     private static final int MAX_POINT_BYTES = 4 << 20;
+
+    /** A catalog without a clock, for which no point is in the future. */
+    public PointCatalog(ObjectStore store) {
+        this(store, () -> Long.MAX_VALUE);
+    }
+
+    public ForkCatalog forks() {
+        return new ForkCatalog(store);
+    }
 
     /** Returns the names of the points by history, oldest first. A listing may lack some. */
     public SortedMap<String, List<PointName>> list() throws IOException {
@@ -26,6 +41,15 @@ public record PointCatalog(ObjectStore store) {
         return histories;
     }
 
+    /** Returns when the points of a history were stored, by their numbers and the store's clock. */
+    Map<Long, Long> storedTimes(String history) throws IOException {
+        Map<Long, Long> times = new HashMap<>();
+        store.list(PointName.POINTS + history + "/",
+                object -> PointName.ofObject(object.name())
+                        .ifPresent(name -> times.put(name.number(), object.modifiedMs())));
+        return times;
+    }
+
     public boolean has(PointName name) throws IOException {
         return store.exists(name.objectName());
     }
@@ -33,15 +57,11 @@ public record PointCatalog(ObjectStore store) {
     /** Throws a {@link DamagedObjectException} if the point is missing or damaged. */
     public RestorePoint read(PointName name) throws IOException {
         String object = name.objectName();
-        try {
-            ByteBuffer payload = BlockKind.POINT.payloadOf(store.read(object, 0, MAX_POINT_BYTES).slice(),
-                    object);
-            return BlockReader.decode(payload, RestorePoint.parser(), object).stream()
-                    .filter(each -> PointName.of(each).equals(name)).findFirst()
-                    .orElseThrow(() -> BlockKind.damaged(object, "it has the content of another object"));
-        } catch (NoSuchFileException _) {
-            throw BlockReader.missing(object);
-        }
+        ByteBuffer payload = BlockKind.POINT.payloadOf(BlockReader.bytesOf(store, object, 0, MAX_POINT_BYTES),
+                object);
+        return BlockReader.decode(payload, RestorePoint.parser(), object).stream()
+                .filter(each -> PointName.of(each).equals(name)).findFirst()
+                .orElseThrow(() -> BlockKind.damaged(object, "it has the content of another object"));
     }
 
     /** Returns nothing if the point is missing or damaged. */
@@ -61,23 +81,9 @@ public record PointCatalog(ObjectStore store) {
         return read(PointName.of(point)).equals(point);
     }
 
-    /** Returns the last intact point of a history that is not later than a time, by a binary search. */
+    /** Returns the last of some points of a history that is not later than a time; see {@link PointTimeline}. */
     public Optional<RestorePoint> lastUpTo(List<PointName> history, long timeMs) throws IOException {
-        List<PointName> candidates = new ArrayList<>(history);
-        Optional<RestorePoint> last = Optional.empty();
-        while (!candidates.isEmpty()) {
-            int middle = candidates.size() / 2;
-            Optional<RestorePoint> point = findIntact(candidates.get(middle));
-            if (point.isEmpty()) {
-                candidates.remove(middle);
-            } else if (point.get().getTimeMs() > timeMs) {
-                candidates.subList(middle, candidates.size()).clear();
-            } else {
-                last = point;
-                candidates.subList(0, middle + 1).clear();
-            }
-        }
-        return last;
+        return history.isEmpty() ? Optional.empty() : new PointTimeline(this, history, timeMs).lastUpTo();
     }
 
     public static PointSummary summaryOf(RestorePoint point) {

@@ -7,9 +7,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,34 +21,63 @@ public record PointExpiry(ObjectStore store) {
     /** The next run deletes further objects. */
     private static final int MAX_DELETIONS = 200_000;
 
-    private static final Pattern DATA_OBJECT = Pattern.compile("data/\\w+/(\\d{12})/([0-9a-f]{16})");
     private static final Logger LOG = LoggerFactory.getLogger(PointExpiry.class);
+
+    /**
+     * What a run has done.
+     *
+     * @param oldestKept the number of the base; 0 if there is none
+     */
+    public record ExpiryResult(long oldestKept, boolean hasDeleted) {}
 
     /**
      * Deletes what has expired.
      *
-     * @param newest a point that this cluster has just completed
-     * @param oldestInUse the number of the oldest point that must stay, whatever its age
-     * @param horizonMs the earliest time to which a restore must remain possible
+     * @param newest the last point of a history that this cluster writes
+     * @param lastExpired the highest number that the base may have
      */
-    public void run(PointName newest, long oldestInUse, long horizonMs) throws IOException {
+    public ExpiryResult run(PointName newest, long lastExpired) throws IOException {
         PointCatalog catalog = new PointCatalog(store);
         List<PointName> listed = catalog.list().getOrDefault(newest.history(), List.of()).stream()
-                .filter(each -> each.number() <= Math.min(newest.number(), oldestInUse)).toList();
-        RestorePoint base = catalog.lastUpTo(listed, horizonMs).orElse(null);
-        if (base == null)
-            return;
+                .filter(each -> each.number() <= Math.min(newest.number(), lastExpired)).toList();
+        RestorePoint base = null;
+        for (int i = listed.size() - 1; i >= 0 && base == null; i--)
+            base = catalog.findIntact(listed.get(i)).orElse(null);
+        return base == null ? new ExpiryResult(0, false)
+                : new ExpiryResult(base.getNumber(), deleteBefore(base, newest, listed));
+    }
+
+    private boolean deleteBefore(RestorePoint base, PointName newest, List<PointName> listed)
+            throws IOException {
         if (base.getNumber() < newest.number())
-            requireSuccession(base, catalog.read(PointName.of(base).next()));
+            requireSuccession(base, new PointCatalog(store).read(PointName.of(base).next()));
         List<String> objects = unneededObjects(base);
         List<String> points = listed.stream().filter(each -> each.number() < base.getNumber())
                 .map(PointName::objectName).toList();
         // In this order, an interruption leaves no point without its objects.
         store.delete(points);
         store.delete(objects);
-        if (!points.isEmpty() || !objects.isEmpty())
-            LOG.info("Deleted {} restore points before {}, and {} objects", points.size(), PointName.of(base),
-                    objects.size());
+        if (points.isEmpty() && objects.isEmpty())
+            return false;
+        LOG.info("Deleted {} restore points before {}, and {} objects", points.size(), PointName.of(base),
+                objects.size());
+        return true;
+    }
+
+    /** Deletes what failed attempts at a point have uploaded, and returns whether there was anything. */
+    public boolean discardUploads(PointName unfinished) throws IOException {
+        List<String> uploads = new ArrayList<>();
+        store.list(BlockReader.folderOf(unfinished.history()), object -> {
+            Matcher name = BlockReader.DATA_OBJECT.matcher(object.name());
+            if (name.matches() && Long.parseLong(name.group(1)) == unfinished.number()
+                    && uploads.size() < MAX_DELETIONS)
+                uploads.add(object.name());
+        });
+        if (uploads.isEmpty() || new PointCatalog(store).has(unfinished))
+            return false;
+        store.delete(uploads);
+        LOG.info("Deleted {} objects of failed attempts at the restore point {}", uploads.size(), unfinished);
+        return true;
     }
 
     /** In a store without conditional writes, a late attempt may have replaced the point that the next one continues. */
@@ -64,7 +91,7 @@ public record PointExpiry(ObjectStore store) {
         long[] needed = objectsOf(base);
         List<String> unneeded = new ArrayList<>();
         store.list(BlockReader.folderOf(base.getHistory()), object -> {
-            Matcher name = DATA_OBJECT.matcher(object.name());
+            Matcher name = BlockReader.DATA_OBJECT.matcher(object.name());
             if (name.matches() && Long.parseLong(name.group(1)) <= base.getNumber()
                     && unneeded.size() < MAX_DELETIONS
                     && Arrays.binarySearch(needed, HexFormat.fromHexDigitsToLong(name.group(2))) < 0)
@@ -79,9 +106,7 @@ public record PointExpiry(ObjectStore store) {
             throw new IOException(
                     "The restore point " + PointName.of(point) + " has parts of a later release.");
         LongStream.Builder ids = LongStream.builder();
-        Stream.of(point.getTopicsList(), point.getLogsList(), point.getOffsetsList(), point.getSettingsList(),
-                point.getSecretsList())
-                .flatMap(List::stream).forEach(each -> ids.accept(each.getObject()));
+        BlockReader.listsOf(point).forEach(each -> ids.accept(each.getObject()));
         BlockReader blocks = new BlockReader(store, point.getHistory());
         blocks.forEachLog(point, log -> {
             for (LogExtent extent : log.getExtentsList()) {

@@ -1,7 +1,5 @@
 package io.tidemark.broker.backup.store;
 
-import java.util.List;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /** Checks the values that readers use without further checks. A checksum shows only that a block is as it was written. */
@@ -10,10 +8,7 @@ final class StoredValues {
 
     static boolean areValid(Object message) {
         return switch (message) {
-            case RestorePoint point -> Stream
-                    .of(point.getTopicsList(), point.getLogsList(), point.getOffsetsList(),
-                            point.getSettingsList(), point.getSecretsList())
-                    .flatMap(List::stream).allMatch(StoredValues::isAddress);
+            case RestorePoint point -> BlockReader.listsOf(point).stream().allMatch(StoredValues::isAddress);
             case SavedTopic topic -> isId(topic.getId()) && topic.getPartitionCount() > 0;
             case SavedLog log ->
                 isId(log.getTopicId()) && log.getPartition() >= 0 && log.getStartOffset() >= 0

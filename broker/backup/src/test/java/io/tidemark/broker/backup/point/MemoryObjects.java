@@ -2,14 +2,19 @@ package io.tidemark.broker.backup.point;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.replication.objectstore.ArchivedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -18,6 +23,9 @@ import java.util.function.Predicate;
 public final class MemoryObjects implements ObjectStore {
     public final NavigableMap<String, byte[]> objects = new TreeMap<>();
     public Predicate<String> isListed = _ -> true;
+    public final Map<String, Long> modifiedMs = new HashMap<>();
+    public final Set<String> archived = new HashSet<>();
+    public int reads;
     int uploads;
     int uploadsUntilFailure = Integer.MAX_VALUE;
 
@@ -39,6 +47,9 @@ public final class MemoryObjects implements ObjectStore {
 
     @Override
     public ByteBuffer read(String name, long position, int length) throws IOException {
+        reads++;
+        if (archived.contains(name))
+            throw new ArchivedObjectException(name);
         byte[] bytes = objects.get(name);
         if (bytes == null)
             throw new NoSuchFileException(name);
@@ -50,7 +61,8 @@ public final class MemoryObjects implements ObjectStore {
     public void list(String prefix, Consumer<ObjectStore.StoredObject> sink) {
         objects.forEach((name, bytes) -> {
             if (name.startsWith(prefix) && isListed.test(name))
-                sink.accept(new ObjectStore.StoredObject(name, bytes.length, 0));
+                sink.accept(new ObjectStore.StoredObject(name, bytes.length,
+                        modifiedMs.getOrDefault(name, 0L), archived.contains(name)));
         });
     }
 

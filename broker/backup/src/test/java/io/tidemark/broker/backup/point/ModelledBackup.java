@@ -42,6 +42,7 @@ public final class ModelledBackup {
     public final BlockReader blocks = new BlockReader(store, HISTORY);
     final List<ModelledLog> logs = new ArrayList<>();
     final KnownCopies[] brokers = {new KnownCopies(store), new KnownCopies(store)};
+    List<Long> lostObjects = List.of();
     private final SeededRandomness randomness = new SeededRandomness(1);
     private RestorePoint newest = RestorePoint.getDefaultInstance();
     private int written;
@@ -73,7 +74,7 @@ public final class ModelledBackup {
                 .setNumber(newest.getNumber() + 1)
                 .setAttempt(randomness.nextLong()).setTimeMs(newest.getTimeMs() + 1_000);
         PointStep.Builder step = PointStep.newBuilder().setHistory(HISTORY).setNumber(point.getNumber())
-                .setAttempt(point.getAttempt());
+                .setAttempt(point.getAttempt()).addAllLostObjects(lostObjects);
         if (newest.getNumber() > 0) {
             step.setParentAttempt(newest.getAttempt());
             point.setParentAttempt(newest.getAttempt());
@@ -113,8 +114,7 @@ public final class ModelledBackup {
     }
 
     public void expireAllBut(int points) throws IOException {
-        new PointExpiry(store).run(PointName.of(newest), Long.MAX_VALUE,
-                newest.getTimeMs() - (points - 1) * 1_000L);
+        new PointExpiry(store).run(PointName.of(newest), newest.getNumber() - points + 1);
     }
 
     public List<String> defectsOf(RestorePoint point) throws IOException {

@@ -3,6 +3,7 @@ package io.tidemark.broker.backup.point;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.backup.job.PointStep;
+import io.tidemark.broker.backup.store.HistoryFork;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.metadata.record.PointIdentity;
@@ -45,17 +46,39 @@ class PointSuccessionTest {
                 .build();
 
         assertThat(succession.unrecorded(own)).isEmpty();
-        assertThat(succession.next(own).getHistory()).isNotEqualTo(ModelledBackup.HISTORY);
+        assertThat(succession.causeOfFork(own, 0, false)).contains(HistoryFork.Cause.SECOND_WRITER);
+        assertThat(succession.first(own).getHistory()).isNotEqualTo(ModelledBackup.HISTORY);
+
+        backup.point();
+        backup.expireAllBut(1);
+        assertThat(succession.causeOfFork(own, 0, false)).contains(HistoryFork.Cause.SECOND_WRITER);
     }
 
     @Test
     void anotherStoreGetsANewHistoryThatLaterAttemptsKeep() throws IOException {
         backup.store.objects.clear();
-        PointStep first = succession.next(state).build();
+        assertThat(succession.causeOfFork(state, 0, false)).contains(HistoryFork.Cause.LOST_POINT);
+        PointStep first = succession.first(state).build();
 
         assertThat(first.getHistory()).isNotEqualTo(ModelledBackup.HISTORY);
-        assertThat(succession.next(state.toBuilder()
+        assertThat(succession.first(state.toBuilder()
                 .addAttempts(PointIdentity.newBuilder().setHistory(first.getHistory()).setNumber(1)).build())
                 .build()).isEqualTo(first);
+    }
+
+    @Test
+    void aCopyLeavesTheHistoryEvenIfItWritesFirst() throws IOException {
+        assertThat(succession.causeOfFork(state, 0, false)).isEmpty();
+        assertThat(succession.causeOfFork(state, 0, true)).contains(HistoryFork.Cause.COPIED_DISKS);
+    }
+
+    @Test
+    void eachRecoveryOfTheQuorumBeginsOneHistory() throws IOException {
+        assertThat(succession.causeOfFork(state, 7, false)).contains(HistoryFork.Cause.RECOVERED_QUORUM);
+
+        backup.catalog.forks().publish(new HistoryFork(1, ModelledBackup.HISTORY, HistoryFork.NO_PARENT, 0,
+                HistoryFork.Cause.RECOVERED_QUORUM, "", 7, 0, 0));
+        assertThat(succession.causeOfFork(state, 7, false)).isEmpty();
+        assertThat(succession.causeOfFork(state, 8, false)).contains(HistoryFork.Cause.RECOVERED_QUORUM);
     }
 }

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.backup.point.ModelledBackup;
+import io.tidemark.broker.backup.store.HistoryFork;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.BackupChanged;
+import io.tidemark.common.metadata.record.ClusterFormed;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.PointIdentity;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.status.PointSelector;
 import io.tidemark.common.status.PointSummary;
 import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
@@ -112,5 +115,64 @@ class PointSelectionTest {
 
         assertThat(list.getPointsList()).map(PointSummary::getTimeMs).containsExactly(4_000L, 5_000L);
         assertThat(list.getWarnings(0)).contains("(3)");
+    }
+
+    private PointSelection ofClusterAt(String history, long number, long recoveryId) {
+        return new PointSelection(backup.catalog, ClusterImage.EMPTY
+                .replay(Events.record().setClusterFormed(ClusterFormed.newBuilder()
+                        .setClusterId(new Uuid(1, 1).toString()).setRecoveryId(recoveryId)).build())
+                .replay(Events.record().setBackupChanged(BackupChanged.newBuilder()
+                        .setNewest(PointIdentity.newBuilder().setHistory(history).setNumber(number)))
+                        .build()));
+    }
+
+    private void leaveAfterThirdPoint() throws IOException {
+        backup.catalog.forks().publish(new HistoryFork(1, "ffffffffffff", ModelledBackup.HISTORY, 3,
+                HistoryFork.Cause.SECOND_WRITER, "", 0, 0, 0));
+    }
+
+    @Test
+    void thePointsOfASecondWriterAreUsedOnlyByName() throws IOException {
+        PointSelection original = ofClusterAt(ModelledBackup.HISTORY, 3, 0);
+        PointSelector.Builder selector = PointSelector.newBuilder();
+
+        assertThat(original.toVerify(selector.build()).getNumber()).isEqualTo(3);
+        assertThat(original.toRestore(arguments.build()).getNumber()).isEqualTo(3);
+        assertThat(original.toVerify(selector.setAtMs(9_000).build()).getNumber()).isEqualTo(3);
+        assertThatThrownBy(() -> original.toVerify(selector.setHistory(ModelledBackup.HISTORY).build()))
+                .hasMessageContaining("second writer");
+        assertThat(original.toVerify(selector.setPoint(ModelledBackup.HISTORY + "-5").build()).getNumber())
+                .isEqualTo(5);
+    }
+
+    @Test
+    void aTimeBeforeAForkSelectsAmongTheClustersOwnEarlierPoints() throws IOException {
+        leaveAfterThirdPoint();
+        RestorePoint first = RestorePoint.newBuilder().setHistory("ffffffffffff").setNumber(1)
+                .setTimeMs(8_000).build();
+        backup.catalog.publish(first);
+        PointSelection original = ofClusterAt("ffffffffffff", 1, 0);
+        PointSelector selector = PointSelector.newBuilder().setAtMs(7_000).build();
+
+        PointName selected = PointName.of(original.toVerify(selector));
+        assertThat(selected).isEqualTo(new PointName(ModelledBackup.HISTORY, 3));
+        assertThat(original.successorOf(selected, selector)).isEqualTo(first);
+    }
+
+    @Test
+    void aRecoveredClusterDoesNotGuessWhoseTheLaterPointsAre() throws IOException {
+        PointSelection recovered = ofClusterAt(ModelledBackup.HISTORY, 3, 7);
+
+        assertThatThrownBy(() -> recovered.toVerify(PointSelector.getDefaultInstance()))
+                .hasMessageContainingAll("recovered", "-5", "-3", "--point");
+        assertThat(recovered.toVerify(PointSelector.newBuilder().setAtMs(2_500).build()).getNumber())
+                .isEqualTo(2);
+    }
+
+    @Test
+    void anEmptyClusterDoesNotGuessInAHistoryThatAWriterHasHadToLeave() throws IOException {
+        leaveAfterThirdPoint();
+
+        assertThatThrownBy(this::selected).hasMessageContaining("Two clusters have written");
     }
 }

@@ -33,7 +33,7 @@ class PointExpiryTest {
                 BlockReader.folderOf(ModelledBackup.HISTORY) + "notes");
         others.forEach(each -> backup.store.objects.put(each, new byte[1]));
 
-        new PointExpiry(backup.store).run(PointName.of(points.getLast()), Long.MAX_VALUE, Long.MAX_VALUE);
+        new PointExpiry(backup.store).run(PointName.of(points.getLast()), Long.MAX_VALUE);
 
         assertThat(backup.store.objects.keySet()).containsExactlyInAnyOrderElementsOf(
                 Stream.concat(others.stream(), before.stream().filter(each -> each.contains("/000000000004")))
@@ -42,7 +42,7 @@ class PointExpiryTest {
 
     @Test
     void aPointThatARestoreUsesStays() throws IOException {
-        new PointExpiry(backup.store).run(PointName.of(points.getLast()), 2, Long.MAX_VALUE);
+        new PointExpiry(backup.store).run(PointName.of(points.getLast()), 2);
 
         assertThat(backup.catalog.has(PointName.of(points.get(0)))).isFalse();
         assertThat(backup.defectsOf(backup.catalog.read(PointName.of(points.get(1))))).isEmpty();
@@ -72,6 +72,16 @@ class PointExpiryTest {
         assertThat(backup.catalog.publish(late)).isTrue();
 
         assertThatThrownBy(() -> backup.expireAllBut(2)).hasMessageContaining("does not continue");
+        assertThat(backup.store.objects.keySet()).isEqualTo(before);
+    }
+
+    @Test
+    void onlyTheUploadsForAPointThatIsNotInTheStoreAreDiscarded() throws IOException {
+        PointName newest = PointName.of(points.getLast());
+        backup.store.objects.put(BlockReader.objectName(ModelledBackup.HISTORY, 5, 1), new byte[1]);
+
+        assertThat(new PointExpiry(backup.store).discardUploads(newest)).isFalse();
+        assertThat(new PointExpiry(backup.store).discardUploads(newest.next())).isTrue();
         assertThat(backup.store.objects.keySet()).isEqualTo(before);
     }
 }

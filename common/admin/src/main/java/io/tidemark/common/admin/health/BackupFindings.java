@@ -2,13 +2,18 @@ package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.BackupStatus;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Reports a backup that is failing or late. It is a notice, so that it never holds up a rolling restart. */
+/** Reports a backup that is failing, late, damaged or forked. These are notices, so that they never hold up a rolling restart. */
 final class BackupFindings {
     /** A point is late after two intervals and this time, as in the alert TidemarkBackupLate. */
     private static final long GRACE_MS = 600_000;
+
+    private static final String APART = "Give each copy of a cluster a backup.url of its own; 'tidemark backup list' shows the histories.";
 
     private BackupFindings() {}
 
@@ -16,10 +21,34 @@ final class BackupFindings {
     static List<HealthFinding> of(ObservedCluster cluster) {
         return cluster.nodes().stream()
                 .filter(node -> node.reported().getBackup().getStatus().getCoordinatorId() == node.id())
-                .flatMap(node -> of(node.reported().getBackup().getStatus()).stream()).limit(1).toList();
+                .map(node -> node.reported().getBackup().getStatus()).flatMap(BackupFindings::of)
+                .collect(Collectors.toMap(HealthFinding::code, each -> each, (first, _) -> first,
+                        LinkedHashMap::new))
+                .values().stream().toList();
     }
 
-    private static Optional<HealthFinding> of(BackupStatus status) {
+    private static Stream<HealthFinding> of(BackupStatus status) {
+        // Without expiry, this notice would never end.
+        String earlierDamage = status.getRetentionMs() < 0 ? "" : status.getEarlierDamage();
+        return Stream.of(ofSchedule(status),
+                notice("backupDamaged", "The backup is damaged.", status.getDamage(),
+                        "Run 'tidemark backup create'."),
+                notice("backupEarlierPointsDamaged", "Earlier restore points are damaged.", earlierDamage,
+                        "Check a point with 'tidemark backup verify --point' before you rely on it."),
+                notice("backupNewHistory", "The backup has begun a new history.", status.getNewHistory(),
+                        APART),
+                notice("backupSecondWriter", "The backup has a second writer.", status.getSecondWriter(),
+                        APART))
+                .flatMap(Optional::stream);
+    }
+
+    private static Optional<HealthFinding> notice(String code, String problem, String detail, String advice) {
+        return detail.isEmpty() ? Optional.empty()
+                : Optional.of(new HealthFinding(code, Severity.NOTICE, Subject.CLUSTER, null, problem, detail,
+                        advice));
+    }
+
+    private static Optional<HealthFinding> ofSchedule(BackupStatus status) {
         if (!status.getProblem().isEmpty())
             return Optional.of(finding("backupFailing", "The backup is failing", status));
         boolean isLate = status.getIntervalMs() > 0

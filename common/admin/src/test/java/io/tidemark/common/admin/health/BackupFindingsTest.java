@@ -34,4 +34,13 @@ class BackupFindingsTest {
         backupOf(1).setIntervalMs(0);
         assertThat(codes()).isEmpty();
     }
+
+    @Test
+    void damageAndForksAreNoticesOfTheirOwn() {
+        backupOf(1).setDamage("a").setEarlierDamage("b").setNewHistory("c").setSecondWriter("d");
+
+        assertThat(codes()).containsExactlyInAnyOrder("backupDamaged", "backupEarlierPointsDamaged",
+                "backupNewHistory",
+                "backupSecondWriter");
+    }
 }

@@ -8,8 +8,10 @@ final class BackupEventFormatter {
     private BackupEventFormatter() {}
 
     static String state(BackupChanged event) {
-        return event.getAttemptsCount() == 0 ? name(event.getNewest()) + " is complete"
+        String point = event.getAttemptsCount() == 0 ? name(event.getNewest()) + " is complete"
                 : name(event.getAttemptsList().getLast()) + " is begun";
+        return event.getLostObjectsCount() == 0 ? point
+                : point + "; lost objects: " + event.getLostObjectsCount();
     }
 
     private static String name(PointIdentity point) {

@@ -2,11 +2,14 @@ package io.tidemark.controller.decision.mirror;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.LostObjects;
 import io.tidemark.common.metadata.record.BackupChanged;
+import io.tidemark.common.metadata.record.LostObject;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.NoOp;
 import io.tidemark.common.metadata.record.PointIdentity;
 import io.tidemark.common.mirror.BackupChange;
+import io.tidemark.common.mirror.LostObjectUpdate;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.mirror.PointAttempt;
 import io.tidemark.controller.decision.ControllerResult;
@@ -43,6 +46,7 @@ final class ChangeBackup {
                 batch.add(List.of(MetadataRecord.newBuilder().setNoOp(NoOp.getDefaultInstance()).build()));
             case BEGIN -> begin(batch, change.getBegin());
             case COMPLETE -> complete(batch, change.getComplete());
+            case LOST_OBJECTS -> updateLostObjects(batch, change.getLostObjects());
             case RESTORE_SETTINGS ->
                 TopicTransitions.untilRefused(change.getRestoreSettings().getRecordsList(),
                         new SettingsRestoration(batch, context)::add);
@@ -68,8 +72,24 @@ final class ChangeBackup {
         BackupChanged state = batch.image().backup();
         if (state.getNewest().equals(point))
             return Optional.empty();
-        return state.getAttemptsList().contains(point.toBuilder().clearTimeMs().build())
-                ? store(batch, BackupChanged.newBuilder().setNewest(point)) : outdated(SUPERSEDED);
+        if (!state.getAttemptsList().contains(point.toBuilder().clearTimeMs().build()))
+            return outdated(SUPERSEDED);
+        BackupChanged.Builder completed = BackupChanged.newBuilder().setNewest(point);
+        if (point.getHistory().equals(state.getNewest().getHistory()))
+            completed.addAllLostObjects(state.getLostObjectsList());
+        return store(batch, completed);
+    }
+
+    private static Optional<Refusal> updateLostObjects(MirrorBatch batch, LostObjectUpdate update) {
+        BackupChanged state = batch.image().backup();
+        // The report may be from before the cluster has begun another history.
+        String folder = "data/" + state.getNewest().getHistory() + "/";
+        List<LostObject> noted = update.getNotedList().stream()
+                .filter(each -> each.getName().startsWith(folder))
+                .toList();
+        return store(batch, state.toBuilder().clearLostObjects()
+                .addAllLostObjects(
+                        LostObjects.updated(state.getLostObjectsList(), noted, update.getForgottenList())));
     }
 
     private static Optional<Refusal> store(MirrorBatch batch, BackupChanged.Builder state) {

@@ -9,10 +9,12 @@ import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.ImageWriter;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.LostObjects;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigChanged;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.ConfigResourceType;
+import io.tidemark.common.metadata.record.LostObject;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
@@ -21,6 +23,7 @@ import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.metadata.record.ScramMechanism;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.BackupChange;
+import io.tidemark.common.mirror.LostObjectUpdate;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.PointAttempt;
@@ -54,6 +57,35 @@ class ChangeBackupTest {
         assertThat(begin(99)).contains("meanwhile");
         assertThat(new ImageWriter(image)).toIterable()
                 .anyMatch(each -> each.getBackupChanged().getNewest().getTimeMs() == 5);
+    }
+
+    @Test
+    void lostObjectsAreBoundedAndOutlastPointsButNotTheirHistory() {
+        completeNext(attempt(1));
+        noteLost(LostObject.newBuilder().setName("data/h/replaced").setReplacedIn(1));
+        noteLost(LostObject.newBuilder().setName("data/other/1"));
+        assertThat(image.backup().getLostObjectsCount()).isOne();
+
+        for (int i = 0; i < 2 * LostObjects.MAX_OBJECTS; i++)
+            noteLost(LostObject.newBuilder().setName("data/h/" + i));
+        completeNext(attempt(2).setNumber(2));
+        assertThat(image.backup().getLostObjectsList()).hasSize(LostObjects.MAX_OBJECTS)
+                .noneMatch(LostObjects::isReplaced);
+
+        completeNext(attempt(3).setHistory("other"));
+        assertThat(image.backup().getLostObjectsList()).isEmpty();
+    }
+
+    private void noteLost(LostObject.Builder object) {
+        assertThat(decide(
+                BackupChange.newBuilder().setLostObjects(LostObjectUpdate.newBuilder().addNoted(object))))
+                .isEmpty();
+    }
+
+    private void completeNext(PointIdentity.Builder point) {
+        decide(BackupChange.newBuilder()
+                .setBegin(PointAttempt.newBuilder().setNewest(image.backup().getNewest()).setAttempt(point)));
+        assertThat(decide(BackupChange.newBuilder().setComplete(point))).isEmpty();
     }
 
     @Test

@@ -88,7 +88,7 @@ public final class BackupFuzzer implements FuzzTarget {
 
     private static void checkIntact(SampleBackup backup, RestorePoint point) throws IOException {
         if (point.getUnknownFields().asMap().isEmpty())
-            new PointExpiry(backup.store).run(SampleBackup.NAME, Long.MAX_VALUE, Long.MAX_VALUE);
+            new PointExpiry(backup.store).run(SampleBackup.NAME, Long.MAX_VALUE);
         BlockReader blocks = backup.blocks();
         blocks.forEachLog(point, log -> checkLog(blocks, log));
         blocks.forEach(BlockKind.OFFSETS, point.getOffsetsList(), SavedOffsets.parser(),

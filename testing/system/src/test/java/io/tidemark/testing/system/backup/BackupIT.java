@@ -3,6 +3,7 @@ package io.tidemark.testing.system.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.StandardCopyOption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.testing.cluster.Command;
@@ -221,7 +222,7 @@ class BackupIT {
             assertThat(each.exitCode()).isOne();
             assertThat(each.err()).contains(lost.getFileName() + " is missing");
         }
-        assertThat(backup(cluster, "status").out()).contains("1 topic unfinished");
+        assertThat(backup(cluster, "status").out()).contains("1 topic unfinished", lost.getFileName() + " is missing");
         assertThatThrownBy(() -> write("copy", 1)).hasMessageContaining("read-only");
 
         Files.move(home.resolve("lost"), lost);
@@ -234,6 +235,25 @@ class BackupIT {
         assertThat(lines(cluster, "copy")).isEqualTo(records);
         write("copy", 1);
         assertThat(backup(cluster, "restore", "--topic", "orders").err()).contains("orders exists");
+    }
+
+    @Test
+    @Order(4)
+    void damageThatAVerificationFindsIsShownUntilTheNextPointHasReplacedIt() throws Exception {
+        List<Path> earlier = objects();
+        write("orders", 500);
+        create();
+        Path damaged = objects().stream().filter(each -> !earlier.contains(each))
+                .max(Comparator.comparingLong(each -> each.toFile().length())).orElseThrow();
+        Files.write(damaged, new byte[(int) Files.size(damaged)]);
+
+        assertThat(backup(cluster, "verify").exitCode()).isOne();
+        assertThat(backup(cluster, "status").exitCode()).isOne();
+        assertThat(InProcessCommand.execute(cluster, "cluster", "status").out()).contains("The backup is damaged");
+
+        assertThat(backup(cluster, "create").err()).contains(damaged.getFileName() + " is damaged");
+        InProcessCommand.run(cluster, "backup", "verify");
+        InProcessCommand.run(cluster, "backup", "status");
     }
 
     @Test
@@ -314,6 +334,7 @@ class BackupIT {
                 .contains("The backup is failing");
 
         InProcessCommand.run(cluster, "backup", "create", "--full");
+        assertThat(backup(cluster, "status").out()).contains("the store lacked its newest point");
     }
 
     @Test
@@ -370,6 +391,38 @@ class BackupIT {
         assertThat(lines(cluster, "saved-debits")).hasSize(1);
     }
 
+    @Test
+    @Order(9)
+    void aFailingStoreIsRelievedAndACopyOfTheDisksKeepsApart() throws Exception {
+        Path store = Files.createDirectory(home.resolve("own-backup"));
+        try (TidemarkCluster node = TidemarkCluster.create(home.resolve("alone"), LAUNCHER, 1,
+                TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS
+                        + "backup.interval.ms=0\nbackup.retention.ms=2000\nbackup.url=" + store.toUri())) {
+            node.startAll();
+            InProcessCommand.run(node, "topics", "create", "t");
+            InProcessCommand.await(node, ended -> ended.exitCode() == 0, "backup", "create");
+            String history = createOn(node).path("point").asText().split("-", -1)[0];
+            Path points = store.resolve("points/" + history);
+
+            // A file in the place of its folder fails the next point, as a full store does.
+            Path obstacle = Files.createFile(store.resolve("data/" + history + "/000000000003"));
+            InProcessCommand.await(node, ended -> ended.exitCode() == 1 && !Files.exists(points.resolve("000000000001")),
+                    "backup", "create");
+            InProcessCommand.run(node, "backup", "verify");
+            Files.delete(obstacle);
+
+            node.process(1).terminate();
+            Path origin = node.logDirectory(1).resolve("backup.origin");
+            Files.move(Files.copy(origin, home.resolve("origin")), origin, StandardCopyOption.REPLACE_EXISTING);
+            node.start(1);
+            InProcessCommand.await(node, ended -> ended.exitCode() == 0, "backup", "create");
+
+            assertThat(createOn(node).path("point").asText()).endsWith("-2").doesNotContain(history);
+            assertThat(InProcessCommand.execute(node, "cluster", "status").out()).contains("new history");
+            assertThat(points.toFile().list()).containsExactly("000000000002");
+        }
+    }
+
     /** Repeats a command until it succeeds, since the broker that it asks may lack the last change. */
     private void eventually(String... words) throws InterruptedException {
         InProcessCommand.await(cluster, ended -> ended.exitCode() == 0, words);
@@ -392,7 +445,11 @@ class BackupIT {
     }
 
     private JsonNode create() throws IOException {
-        Command.Ended created = backup(cluster, "create", "--json");
+        return createOn(cluster);
+    }
+
+    private static JsonNode createOn(TidemarkCluster nodes) throws IOException {
+        Command.Ended created = backup(nodes, "create", "--json");
         assertThat(created.exitCode()).as("%s", created).isZero();
         return new ObjectMapper().readTree(created.out());
     }

@@ -1,0 +1,16 @@
+package io.tidemark.broker.backup.point;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/** Tells the log directories that have taken part in a restore point from copies of them. All methods block. */
+public interface DiskOrigin {
+    /** Whether the directories, or those of which they are copies, have been recorded. */
+    boolean isRecorded();
+
+    /** Says why the directories are copies of the recorded ones. */
+    Optional<String> evidenceOfCopy() throws IOException;
+
+    /** Records the directories as the original ones. */
+    void record();
+}

@@ -1,0 +1,88 @@
+package io.tidemark.broker.backup.point;
+
+import io.tidemark.broker.backup.job.BackupContext;
+import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.job.PointStep;
+import io.tidemark.broker.backup.job.StepResult;
+import io.tidemark.broker.backup.job.TransientFailure;
+import io.tidemark.broker.backup.store.BackupKeys;
+import io.tidemark.broker.backup.store.HistoryFork;
+import io.tidemark.broker.backup.store.ObjectLoss;
+import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.LostObjects;
+import io.tidemark.common.metadata.image.QuorumRecovery;
+import io.tidemark.common.metadata.record.BackupChanged;
+import io.tidemark.common.metadata.record.LostObject;
+import io.tidemark.common.metadata.record.PointIdentity;
+import io.tidemark.common.mirror.BackupChange;
+import io.tidemark.common.mirror.PointAttempt;
+import io.tidemark.replication.objectstore.JsonObject;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides the name of the next point and what it builds on, and records the attempt. Used by the thread of its job. */
+record PointPlanner(BackupContext context, BrokerErrands errands, DamageSearch damage, BackupJob job) {
+    PointPlan plan(boolean isFull) throws IOException {
+        ClusterImage image = context.synchronize(job);
+        BackupChanged state = image.backup();
+        StepResult origins = errands.run(job, PointStep.Errand.REPORT_ORIGIN);
+        Optional<String> evidence = BrokerErrands.evidenceOfCopy(origins);
+        PointSuccession succession = new PointSuccession(context.catalog(), context.broker().randomness());
+        Optional<HistoryFork.Cause> cause = succession.causeOfFork(state, QuorumRecovery.id(image),
+                evidence.isPresent());
+        // Only now, so that a point of this cluster that arrives late is not taken for another one's.
+        adopt(succession.unrecorded(state));
+        if (state.hasNewest() && cause.isPresent() && !isFull)
+            requireMounted();
+        boolean continues = state.hasNewest() && cause.isEmpty();
+        PointStep.Builder step = continues ? succession.next(state) : succession.first(state);
+        List<LostObject> lost = continues ? damage.run(job, PointName.of(state.getNewest())) : List.of();
+        if (isFull || lost.size() >= LostObjects.MAX_OBJECTS
+                || (!lost.isEmpty() && !errands.isDoneByAll(origins)))
+            step.clearParentAttempt();
+        step.addAllLostObjects(lost.stream().map(ObjectLoss::idOf).toList());
+        return new PointPlan(begin(step, state),
+                cause.map(each -> forkOf(step.getHistory(), image, each, evidence.orElse(""))), lost);
+    }
+
+    private void adopt(Optional<PointIdentity> unrecorded) throws IOException {
+        if (unrecorded.isEmpty())
+            return;
+        context.change(job, BackupChange.newBuilder().setComplete(unrecorded.get()));
+        throw new TransientFailure("An earlier attempt has completed a restore point meanwhile.");
+    }
+
+    /** After a restart, only the metadata can tell an empty mount point from a new store. */
+    private void requireMounted() throws IOException {
+        if (context.config(BackupKeys.BACKUP_URL)
+                .orElseThrow() instanceof RemoteStorageUrl.Directory directory
+                && context.catalog().list().isEmpty())
+            throw new IOException("The directory " + directory.path()
+                    + " of backup.url has none of this cluster's restore points: mount its file system, "
+                    + "or begin a new history there with 'tidemark backup create --full'.");
+    }
+
+    private PointStep begin(PointStep.Builder step, BackupChanged state) throws IOException {
+        step.setAttempt(context.broker().randomness().nextLong())
+                .setExcludedTopics(context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS))
+                .setMaxPauseMs(context.config(BackupKeys.BACKUP_COMMIT_PAUSE_MAX_MS));
+        context.change(job,
+                BackupChange.newBuilder().setBegin(PointAttempt.newBuilder().setNewest(state.getNewest())
+                        .setAttempt(PointIdentity.newBuilder().setHistory(step.getHistory())
+                                .setNumber(step.getNumber())
+                                .setAttempt(step.getAttempt()))));
+        return step.build();
+    }
+
+    private HistoryFork forkOf(String history, ClusterImage image, HistoryFork.Cause cause, String evidence) {
+        PointIdentity parent = image.backup().getNewest();
+        return new HistoryFork(JsonObject.FORMAT, history,
+                image.backup().hasNewest() ? parent.getHistory() : HistoryFork.NO_PARENT, parent.getNumber(),
+                cause,
+                evidence, QuorumRecovery.id(image), context.config(BackupKeys.BACKUP_RETENTION_MS),
+                context.clock().agreedMs());
+    }
+}

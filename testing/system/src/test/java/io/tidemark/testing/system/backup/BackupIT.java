@@ -3,7 +3,6 @@ package io.tidemark.testing.system.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.StandardCopyOption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.testing.cluster.Command;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -222,7 +222,8 @@ class BackupIT {
             assertThat(each.exitCode()).isOne();
             assertThat(each.err()).contains(lost.getFileName() + " is missing");
         }
-        assertThat(backup(cluster, "status").out()).contains("1 topic unfinished", lost.getFileName() + " is missing");
+        assertThat(backup(cluster, "status").out()).contains("1 topic unfinished",
+                lost.getFileName() + " is missing");
         assertThatThrownBy(() -> write("copy", 1)).hasMessageContaining("read-only");
 
         Files.move(home.resolve("lost"), lost);
@@ -249,7 +250,8 @@ class BackupIT {
 
         assertThat(backup(cluster, "verify").exitCode()).isOne();
         assertThat(backup(cluster, "status").exitCode()).isOne();
-        assertThat(InProcessCommand.execute(cluster, "cluster", "status").out()).contains("The backup is damaged");
+        assertThat(InProcessCommand.execute(cluster, "cluster", "status").out())
+                .contains("The backup is damaged");
 
         assertThat(backup(cluster, "create").err()).contains(damaged.getFileName() + " is damaged");
         InProcessCommand.run(cluster, "backup", "verify");
@@ -406,14 +408,16 @@ class BackupIT {
 
             // A file in the place of its folder fails the next point, as a full store does.
             Path obstacle = Files.createFile(store.resolve("data/" + history + "/000000000003"));
-            InProcessCommand.await(node, ended -> ended.exitCode() == 1 && !Files.exists(points.resolve("000000000001")),
+            InProcessCommand.await(node,
+                    ended -> ended.exitCode() == 1 && !Files.exists(points.resolve("000000000001")),
                     "backup", "create");
             InProcessCommand.run(node, "backup", "verify");
             Files.delete(obstacle);
 
             node.process(1).terminate();
             Path origin = node.logDirectory(1).resolve("backup.origin");
-            Files.move(Files.copy(origin, home.resolve("origin")), origin, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(Files.copy(origin, home.resolve("origin")), origin,
+                    StandardCopyOption.REPLACE_EXISTING);
             node.start(1);
             InProcessCommand.await(node, ended -> ended.exitCode() == 0, "backup", "create");
 

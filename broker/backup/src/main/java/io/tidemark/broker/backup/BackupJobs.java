@@ -11,10 +11,11 @@ import io.tidemark.broker.backup.job.TransferThrottle;
 import io.tidemark.broker.backup.point.CutSources;
 import io.tidemark.broker.backup.point.PointParticipant;
 import io.tidemark.broker.backup.point.PointSchedule;
+import io.tidemark.broker.backup.restore.LocalDisks;
 import io.tidemark.broker.backup.restore.PointSelection;
 import io.tidemark.broker.backup.restore.PointVerifier;
+import io.tidemark.broker.backup.restore.RestoreCoordinator;
 import io.tidemark.broker.backup.restore.RestoreParticipant;
-import io.tidemark.broker.backup.restore.RestoreRun;
 import io.tidemark.broker.backup.store.BackupKeys;
 import io.tidemark.broker.backup.store.BlockWriter;
 import io.tidemark.broker.backup.store.PointName;
@@ -55,7 +56,8 @@ final class BackupJobs {
     private final PointSchedule schedule;
     private final PointParticipant points;
     private final RestoreParticipant restores;
-    private final BrokerSteps restoreSteps;
+    private final RestoreCoordinator restoreCoordinator;
+    private final LocalDisks disks;
     private final FaultHandler faults;
     private final Map<BackupRequest.OperationCase, JobQueue> queues = new EnumMap<>(
             BackupRequest.OperationCase.class);
@@ -75,8 +77,11 @@ final class BackupJobs {
                         .currentValue(BackupKeys.BACKUP_DOWNLOAD_MAX_BYTES_PER_SECOND)));
         schedule = new PointSchedule(context);
         points = new PointParticipant(context, sources);
-        restores = new RestoreParticipant(context, sources.groups());
-        restoreSteps = new BrokerSteps(context);
+        // Measurements have connections of their own, since they must not wait behind the polls of a step.
+        BrokerSteps measurements = new BrokerSteps(context);
+        restores = new RestoreParticipant(context, sources.groups(), measurements);
+        restoreCoordinator = new RestoreCoordinator(context, new BrokerSteps(context), measurements);
+        disks = new LocalDisks(broker, newPool("disks", 1));
     }
 
     private BoundedPool newPool(String name, int threads) {
@@ -108,6 +113,8 @@ final class BackupJobs {
     void handle(BackupRequest request, Consumer<BackupResponse> respond) {
         if (request.hasStatus())
             respond.accept(BackupResponse.newBuilder().setStatus(status()).build());
+        else if (request.getMeasuresDisks() && request.hasRestoreStep())
+            disks.measure(request.getRestoreStep(), respond);
         else
             queueOf(request.getOperationCase()).handle(request, job -> run(request, job), respond);
     }
@@ -121,7 +128,7 @@ final class BackupJobs {
             case VERIFY -> new PointVerifier(context.store(), selection.toVerify(request.getVerify()),
                     context.newDownloads(job), job)
                     .run(context.config(BackupKeys.BACKUP_PASSPHRASE));
-            case RESTORE -> new RestoreRun(context, restoreSteps, request.getRestore(), job).run();
+            case RESTORE -> restoreCoordinator.run(request.getRestore(), job);
             case POINT_STEP -> responseOf(points.run(PointStep.parseFrom(request.getPointStep()), job));
             case RESTORE_STEP ->
                 responseOf(restores.run(RestoreStep.parseFrom(request.getRestoreStep()), job));
@@ -143,7 +150,8 @@ final class BackupJobs {
                 .setStoresSecrets(context.config(BackupKeys.BACKUP_PASSPHRASE).isPresent())
                 .setCoordinatorId(schedule.coordinatorId()).setProblem(schedule.problem())
                 .setNewestAgeMs(schedule.ageMs())
-                .setRestoringTopicCount(image.mirrors().beingRestored().size());
+                .setRestoringTopicCount(image.mirrors().beingRestored().size())
+                .setRestores(restoreCoordinator.unfinished(image));
         if (image.backup().hasNewest())
             status.setNewestPoint(PointName.of(image.backup().getNewest()).toString())
                     .setNewestTimeMs(image.backup().getNewest().getTimeMs());

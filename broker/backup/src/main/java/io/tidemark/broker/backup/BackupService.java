@@ -78,11 +78,14 @@ public final class BackupService implements BrokerService {
                 NodeStatusRequest::getBackup, rule, audit, this::handle);
     }
 
-    /** Of a status or a list, only the problem may name a topic. */
+    /** Of a status or a list, only the problem and the unfinished restores may name a topic. */
     private static NodeStatusResponse withoutHiddenTopics(VisibleStatus visible, NodeStatusResponse result) {
         NodeStatusResponse.Builder shown = result.toBuilder();
         if (visible.namesHiddenTopic(result.getBackup().getStatus().getProblem()))
             shown.getBackupBuilder().getStatusBuilder().setProblem(VisibleStatus.WITHHELD);
+        if (result.getBackup().getStatus().hasRestores())
+            shown.getBackupBuilder().getStatusBuilder()
+                    .setRestores(visible.of(result).getBackup().getStatus().getRestores());
         return shown.build();
     }
 

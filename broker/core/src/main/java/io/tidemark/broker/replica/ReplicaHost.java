@@ -150,6 +150,10 @@ public final class ReplicaHost {
         return dependencies.placement().shardOf(partition);
     }
 
+    public LogStore store() {
+        return dependencies.store();
+    }
+
     public ReplicaMigrations migrations() {
         return migrations;
     }

@@ -38,10 +38,6 @@ final class EarlyPurges {
     static final long CHECK_MS = 250;
     static final long IDLE_MS = 1_000;
 
-    /** Deleted topics may use a disk while it has this many reserves free, and at least so many bytes. */
-    private static final int FREE_RESERVES = 2;
-    private static final long MIN_FREE_BYTES = 16L << 20;
-
     /** After a search that found no deleted topic in a budget, so many checks leave the budgets out. */
     private static final int CHECKS_BETWEEN_SEARCHES = 20;
 
@@ -112,7 +108,7 @@ final class EarlyPurges {
             return List.of();
         // Read before the removal: the logs of a purged topic then count as free space, or as topics that make some.
         Map<Uuid, Long> sizes = new HashMap<>();
-        long wanted = Math.max(MIN_FREE_BYTES, FREE_RESERVES * directory.space().reserveBytes());
+        long wanted = directory.space().purgeLevelBytes();
         try {
             if (disk.usableBytes(directory.path()) < wanted)
                 store.kept().topicIds().forEach(id -> sizes.put(id, store.kept().bytes(id, directory)));

@@ -47,8 +47,10 @@ final class BackupClient {
     BackupResponse run(BackupRequest.Builder request, PrintWriter err) throws CommandException {
         try (Progress progress = new Progress(err, SystemClock.INSTANCE)) {
             BackupResponse response = ask(request.setJobId(SystemRandomness.INSTANCE.nextLong()).build());
+            TransferRate rate = new TransferRate();
             while (response.hasProgress()) {
-                progress.update(describe(response.getProgress()));
+                progress.update(describe(response.getProgress())
+                        + rate.suffix(response.getProgress(), SystemClock.INSTANCE.monotonicMs()));
                 response = ask(request.setPoll(true).build());
             }
             return response;

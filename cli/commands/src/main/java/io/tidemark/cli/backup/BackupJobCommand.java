@@ -29,11 +29,16 @@ abstract class BackupJobCommand extends ConnectingCommand {
 
     abstract void print(BackupResponse result);
 
+    /** Throws if the broker would ignore a part of the request. */
+    void requireSupport(BackupClient client) throws CommandException {}
+
     @Override
     public final Integer call() throws CommandException {
         BackupRequest.Builder request = request();
         try (ClusterClient cluster = options.connect()) {
-            BackupResponse result = new BackupClient(cluster).run(request, err());
+            BackupClient client = new BackupClient(cluster);
+            requireSupport(client);
+            BackupResponse result = client.run(request, err());
             print(result);
             out().flush();
             result.getWarningsList().forEach(each -> err().println(ConsoleText.sanitize(each)));

@@ -140,6 +140,11 @@ public interface Disk {
      */
     String mountId(Path path);
 
+    /** An id that the paths on one file system of one machine share. Empty where the system has no such id. */
+    default String volumeId(Path path) {
+        return "";
+    }
+
     /**
      * Takes an exclusive lock on {@code lockFile}, against this process and all others, until the lock is closed or the
      * process ends.

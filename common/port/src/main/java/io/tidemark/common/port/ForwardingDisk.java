@@ -129,6 +129,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public String volumeId(Path path) {
+        return disk.volumeId(path);
+    }
+
+    @Override
     public @Nullable Lock tryLock(Path lockFile) throws IOException {
         return disk.tryLock(lockFile);
     }

@@ -211,6 +211,16 @@ public final class OsDisk implements Disk {
     }
 
     @Override
+    public String volumeId(Path path) {
+        try {
+            String machine = bootId();
+            return machine.isEmpty() ? "" : machine + "/" + Files.getAttribute(path, "unix:dev");
+        } catch (IOException unknown) {
+            return "";
+        }
+    }
+
+    @Override
     public String bootId() {
         try {
             return Files.readString(BOOT_ID).strip();

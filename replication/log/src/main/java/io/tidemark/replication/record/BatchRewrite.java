@@ -70,6 +70,21 @@ public final class BatchRewrite {
         return rewrite.finish();
     }
 
+    /** Returns a batch that ends before an offset within its range, with the records below that offset. */
+    public static ByteBuffer endingBefore(RecordBatch batch, long endOffset) throws IOException {
+        BitSet kept = new BitSet();
+        try (RecordInput in = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount(); i++) {
+                in.next(Integer.MAX_VALUE);
+                kept.set(i, batch.baseOffset() + in.offsetDelta() < endOffset);
+                in.skipRemaining();
+            }
+        }
+        ByteBuffer bytes = kept.isEmpty() ? emptied(batch) : retaining(batch, kept, batch.deleteHorizonMs());
+        new RecordBatch().wrap(bytes, 0).setLastOffset(endOffset - 1);
+        return bytes;
+    }
+
     /** Returns a batch without its records. */
     public static ByteBuffer emptied(RecordBatch batch) {
         ByteBuffer header = ByteBuffer.allocate(RecordBatch.HEADER_BYTES).put(0, batch.buffer(),

@@ -276,6 +276,13 @@ public final class RecordBatch {
         setTimestamp(attributes | LOG_APPEND_TIME, timestampMs);
     }
 
+    /** Shortens the range of offsets, and updates the checksum. */
+    void setLastOffset(long lastOffset) {
+        lastOffsetDelta = Math.toIntExact(lastOffset - baseOffset);
+        buffer.putInt(start + LAST_OFFSET_DELTA_AT, lastOffsetDelta);
+        buffer.putInt(start + CRC_AT, computedCrc());
+    }
+
     /** Adapts a copied header to the records that follow it up to the buffer's limit, and updates the checksum. */
     void describeRecords(int count, int codec, long baseTimestampMs, boolean isDeleteHorizon,
             long maxTimestampMs) {

@@ -37,6 +37,10 @@ public final class DiskSpace {
     /** and has been for this time. */
     static final long AMPLE_AFTER_MS = 60_000;
 
+    /** Deleted topics may use a disk while it has this many reserves free, and at least so many bytes. */
+    private static final int PURGE_RESERVES = 2;
+    private static final long MIN_PURGE_BYTES = 16L << 20;
+
     private static final long NEVER = Long.MIN_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
@@ -85,6 +89,21 @@ public final class DiskSpace {
     public long reserveBytes() {
         DiskStatus last = status;
         return last == null ? 0 : last.reserveBytes();
+    }
+
+    /** With less free space than this, deleted topics are purged. */
+    public long purgeLevelBytes() {
+        return Math.max(MIN_PURGE_BYTES, PURGE_RESERVES * reserveBytes());
+    }
+
+    /** Returns the free space now, and changes no state. Blocks. */
+    public long freeBytes() throws IOException {
+        return disk.usableBytes(directory);
+    }
+
+    /** As {@link Disk#volumeId}. Blocks. */
+    public String volumeId() {
+        return disk.volumeId(directory);
     }
 
     /** The size of the ballast that is deleted when the disk is full in spite of the reserve ({@code BallastDisk}). */

@@ -53,6 +53,11 @@ public final class BackupJob {
         progress.set(JobProgress.newBuilder().setPhase(phase).setTotalBytes(totalBytes).build());
     }
 
+    /** Sets the size of the phase, once it is known. */
+    public void expect(long totalBytes) {
+        progress.set(progress().toBuilder().setTotalBytes(totalBytes).build());
+    }
+
     public void advance(long bytes) {
         advanceTo(progress().getDoneBytes() + bytes);
     }

@@ -12,10 +12,10 @@ import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.common.wire.NodeStatusQuery;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs a step as a job on all unfenced brokers, this one included. Safe on any thread. */
 public final class BrokerSteps {
     private static final int TIMEOUT_MS = 10_000;
+
+    /** A restore waits for each measurement, so a broker whose disk hangs must not hold it up for long. */
+    private static final int DISKS_TIMEOUT_MS = 3_000;
 
     private final BackupContext context;
     private final Peers peers;
@@ -38,46 +41,72 @@ public final class BrokerSteps {
         return image.brokers().all().stream().filter(each -> !each.isFenced()).map(BrokerImage::id).toList();
     }
 
+    /** A check that is repeated while a step runs. */
+    @FunctionalInterface
+    public interface StepCondition {
+        /** Throws if the step must stop. */
+        void require() throws IOException;
+    }
+
     /** Returns the merged results of all brokers. If one fails, the others are cancelled. */
     public StepResult run(BackupJob job, BackupRequest.Builder step) throws IOException {
+        return run(job, step, () -> {});
+    }
+
+    /** As the other method, with a condition that must hold before each poll. */
+    public StepResult run(BackupJob job, BackupRequest.Builder step, StepCondition condition)
+            throws IOException {
         step.setJobId(context.broker().randomness().nextLong());
         Set<Integer> running = new TreeSet<>(unfencedBrokers(context.image()));
-        Map<Integer, Long> doneBytes = new HashMap<>();
+        StepProgress progress = new StepProgress(job);
         StepResult.Builder merged = StepResult.newBuilder();
         try {
             for (; !running.isEmpty(); step.setPoll(true)) {
                 job.checkCancelled();
-                for (var each : send(running, step.build()).entrySet()) {
+                condition.require();
+                for (var each : send(running, step.build(), TIMEOUT_MS).entrySet()) {
                     BackupResponse response = checked(each.getKey(), BackupJob.await(each.getValue()));
                     merged.mergeFrom(response.getStepResult());
-                    if (response.hasProgress())
-                        doneBytes.put(each.getKey(), response.getProgress().getDoneBytes());
-                    else
+                    progress.update(each.getKey(), response);
+                    if (!response.hasProgress())
                         running.remove(each.getKey());
                 }
-                job.advanceTo(doneBytes.values().stream().mapToLong(Long::longValue).sum());
             }
         } finally {
-            send(running, step.setPoll(true).setCancel(true).build());
+            send(running, step.setPoll(true).setCancel(true).build(), TIMEOUT_MS);
         }
         return merged.build();
+    }
+
+    /** Returns the disks by broker id. Fenced and older brokers, and those that do not respond, are absent. */
+    public SortedMap<Integer, DiskReport> measureDisks(boolean withReplicas) throws IOException {
+        BackupRequest request = BackupRequest.newBuilder().setPoll(true).setMeasuresDisks(true)
+                .setRestoreStep(DiskQuery.newBuilder().setWithReplicas(withReplicas).build().toByteString())
+                .build();
+        SortedMap<Integer, DiskReport> reports = new TreeMap<>();
+        for (var each : send(unfencedBrokers(context.image()), request, DISKS_TIMEOUT_MS).entrySet()) {
+            BackupResponse response = BackupJob.await(each.getValue());
+            if (response.getError().isEmpty())
+                reports.put(each.getKey(), DiskReport.parseFrom(response.getStepResult()));
+        }
+        return reports;
     }
 
     /** Starts a step without waiting for it. */
     public void start(BackupRequest.Builder step) {
         send(unfencedBrokers(context.image()),
-                step.setJobId(context.broker().randomness().nextLong()).build());
+                step.setJobId(context.broker().randomness().nextLong()).build(), TIMEOUT_MS);
     }
 
     private Map<Integer, CompletableFuture<BackupResponse>> send(Collection<Integer> brokers,
-            BackupRequest request) {
+            BackupRequest request, int timeoutMs) {
         NodeStatusQuery query = new NodeStatusQuery(
                 NodeStatusRequest.newBuilder().setBackup(request).build());
         Map<Integer, CompletableFuture<BackupResponse>> responses = new TreeMap<>();
         for (int broker : brokers) {
             CompletableFuture<BackupResponse> response = new CompletableFuture<>();
             responses.put(broker, response);
-            peers.send(broker, NodeStatusApi.VERSION, query, TIMEOUT_MS,
+            peers.send(broker, NodeStatusApi.VERSION, query, timeoutMs,
                     message -> response.complete(unwrap(message)));
         }
         return responses;

@@ -11,7 +11,13 @@ interface CopiedLog {
      *
      * @param bytes its size, here and in remote storage
      */
-    record LogMark(TopicIdPartition id, int leaderEpoch, long startOffset, long endOffset, long bytes) {}
+    record LogMark(TopicIdPartition id, int leaderEpoch, long startOffset, long endOffset, long bytes) {
+        /** Estimates the size of the records from an offset on, as if all had the same size. */
+        long bytesFrom(long offset) {
+            long count = endOffset - Math.max(offset, startOffset);
+            return count <= 0 ? 0 : Math.round((double) bytes * count / (endOffset - startOffset));
+        }
+    }
 
     LogMark mark();
 

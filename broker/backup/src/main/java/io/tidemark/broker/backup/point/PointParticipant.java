@@ -90,6 +90,7 @@ public final class PointParticipant {
                         .filter(each -> topics.contains(each.id().topicId()))
                         .flatMap(each -> PinnedLog.markOf(each).stream()).toList(), done));
         copies.prepare(step, led.stream().map(each -> PartitionId.of(each.id())).toList());
+        job.expect(led.stream().mapToLong(each -> each.bytesFrom(copies.of(each.id()).getEndOffset())).sum());
         LogUploader uploader = newUploader(step, job);
         for (CopiedLog.LogMark each : led) {
             SavedRange copy = SavedRange.of(copies.of(each.id()));

@@ -3,10 +3,10 @@ package io.tidemark.broker.backup.restore;
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.job.LeaderReports;
-import io.tidemark.broker.backup.job.LedPartition;
+import io.tidemark.broker.backup.job.RestoreStep;
+import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.job.TransientFailure;
 import io.tidemark.broker.backup.store.BlockKind;
-import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedOffsets;
@@ -14,12 +14,14 @@ import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.replication.objectstore.DamagedObjectException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -60,26 +62,36 @@ final class OffsetLoader {
      *
      * @param targets the topics here, by their ids in the point
      */
-    List<LedPartition> load(RestorePoint point, Map<String, TopicImage> targets, ClusterImage image)
+    StepResult load(RestorePoint point, RestoreStep step, Map<String, TopicImage> targets, ClusterImage image)
             throws IOException {
         TopicImage own = image.topics().topic(Topic.GROUP_METADATA_TOPIC_NAME);
         if (own == null)
-            return List.of();
+            return StepResult.getDefaultInstance();
         IntPredicate isLed = number -> own.partitions().get(number).leader() == context.brokerId();
-        BlockReader blocks = context.reader(point.getHistory());
-        Map<PartitionId, Long> ends = new HashMap<>();
-        blocks.forEachLog(point, log -> ends.put(PartitionId.of(log), log.getEndOffset()));
-        blocks.forEach(BlockKind.OFFSETS, point.getOffsetsList(), SavedOffsets.parser(), saved -> {
+        IntactBlocks blocks = new IntactBlocks(context.reader(point.getHistory()));
+        Map<PartitionId, Long> ends = ends(blocks, point, LogLimits.of(step.getLimitsList()));
+        Set<String> damage = blocks.forEach(BlockKind.OFFSETS, point.getOffsetsList(), SavedOffsets.parser(), saved -> {
             TopicImage topic = targets.get(saved.getTopicId());
             if (topic != null
                     && isLed.test(CoordinatorRuntime.partitionOf(saved.getGroup(), own.partitions().size())))
                 commit(clamped(saved, ends), topic);
         });
         awaitAllBut(0);
-        return IntStream.range(0, own.partitions().size()).filter(isLed)
+        if (!damage.isEmpty() && step.getOnDamage() != RestoreStep.OnDamage.SKIP)
+            throw new DamagedObjectException(damage.iterator().next()
+                    + " It has offsets of groups. To restore the topics without these, use --skip-damaged.");
+        return StepResult.newBuilder().addAllSkippedBlocks(damage)
+                .addAllPartitions(IntStream.range(0, own.partitions().size()).filter(isLed)
                 .mapToObj(number -> LeaderReports.of(new TopicIdPartition(own.id(), number, own.name()),
                         own.partitions().get(number).leaderEpoch()))
-                .toList();
+                .toList()).build();
+    }
+
+    private static Map<PartitionId, Long> ends(IntactBlocks blocks, RestorePoint point, LogLimits limits)
+            throws IOException {
+        Map<PartitionId, Long> ends = new HashMap<>();
+        blocks.forEachLog(point, log -> ends.put(PartitionId.of(log), limits.limitOf(log).getEndOffset()));
+        return ends;
     }
 
     /** A client may commit any offset. One beyond the end would skip the records that are written after the restore. */

@@ -1,125 +1,156 @@
 package io.tidemark.broker.backup.restore;
 
 import io.tidemark.broker.backup.job.BackupJob;
-import io.tidemark.broker.backup.job.LeaderAccess;
-import io.tidemark.broker.backup.job.LeaderReports;
-import io.tidemark.broker.backup.job.LedPartition;
-import io.tidemark.broker.backup.job.TransientFailure;
-import io.tidemark.broker.backup.store.BlockKind;
-import io.tidemark.broker.backup.store.BlockReader;
+import io.tidemark.broker.backup.job.LogGap;
+import io.tidemark.broker.backup.job.LogLimit;
+import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.store.LogExtent;
-import io.tidemark.broker.backup.store.SavedRange;
-import io.tidemark.broker.backup.store.TransferWindow;
-import io.tidemark.replication.partition.LeaderMirroring;
-import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.record.BatchRewrite;
 import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Optional;
 
 /**
- * Appends a saved log to a read-only partition, from where that ends, with the offsets and epochs of its batches. Used
- * by the thread of its job.
+ * Appends a saved log to a read-only partition, from where that ends and up to a limit, with the offsets and epochs of
+ * its batches. Used by the thread of its job.
  */
-final class RecordLoader {
+final class RecordLoader implements IntactBlocks.ExtentSink {
     /** What one task of the shard appends, unless a batch is larger. */
     private static final int APPEND_BYTES = 1 << 20;
 
-    /** So many appends may wait for the followers. */
-    private static final int MAX_UNREPLICATED = 16;
-
-    private final LeaderAccess leader;
-    private final SavedRange range;
+    private final RestoredLog log;
+    private final LogLimit limit;
+    private final RestoreStep.OnDamage onDamage;
+    private final LogGaps gaps;
     private final BackupJob job;
-    private final Deque<Long> unreplicatedEnds = new ArrayDeque<>();
-    private long nextOffset;
 
-    RecordLoader(LeaderAccess leader, SavedRange range, BackupJob job) {
-        this.leader = leader;
-        this.range = range;
+    /** Where the log ended before this run. */
+    private final long resumedOffset;
+    private boolean isStopped;
+
+    RecordLoader(RestoredLog log, LogLimit limit, RestoreStep.OnDamage onDamage, LogGaps gaps, BackupJob job) {
+        this.log = log;
+        this.limit = limit;
+        this.onDamage = onDamage;
+        this.gaps = gaps;
         this.job = job;
+        resumedOffset = log.nextOffset();
     }
 
-    /** Starts the downloads of the missing extents; the window appends them in order. */
-    void load(List<LogExtent> extents, BlockReader blocks, TransferWindow downloads) throws IOException {
-        nextOffset = leader.run(job, "the leader",
-                partition -> Optional.of(copyOf(partition).log().nextOffset()));
-        for (LogExtent listed : extents) {
-            for (LogExtent each : listed.getEndOffset() <= nextOffset ? List.of(listed)
-                    : blocks.expand(listed)) {
-                if (each.getEndOffset() <= nextOffset)
-                    job.advance(each.getBytes());
-                else
-                    downloads.add(each.getBlock().getLength(),
-                            () -> blocks.read(BlockKind.BATCHES, each.getBlock()),
-                            batches -> appendAll(each, batches));
-            }
-        }
+    /** Whether damage has kept the log from its end. */
+    boolean isStopped() {
+        return isStopped;
     }
 
-    private void appendAll(LogExtent extent, ByteBuffer batches) throws IOException {
-        if (extent.getBaseOffset() > nextOffset)
-            throw failure("the point lacks its offsets from " + nextOffset + " on");
+    /** A run that skips damage reads the extents of earlier runs again, to name the gaps that those have left. */
+    @Override
+    public boolean wants(LogExtent extent) {
+        if (isStopped || extent.getBaseOffset() >= limit.getEndOffset())
+            return false;
+        if (endOf(extent) > resumedOffset || onDamage == RestoreStep.OnDamage.SKIP)
+            return true;
+        job.advance(extent.getBytes());
+        return false;
+    }
+
+    private long endOf(LogExtent extent) {
+        return Math.min(extent.getEndOffset(), limit.getEndOffset());
+    }
+
+    @Override
+    public void accept(LogExtent extent, ByteBuffer batches) throws IOException {
+        if (isStopped)
+            return;
+        if (extent.getBaseOffset() > log.nextOffset())
+            throw new IOException("Failed to restore " + log.partition()
+                    + ": the point lacks its offsets from " + log.nextOffset() + " on.");
         RecordBatch batch = new RecordBatch();
         int end = FollowerChecks.wholeBatches(batches, batch);
         int from = 0;
-        for (int at = 0; at < end;) {
-            at += batch.wrap(batches, at).sizeInBytes();
-            if (batch.nextOffset() <= nextOffset) {
-                from = at;
-            } else if (at - from >= APPEND_BYTES || at == end) {
-                append(batches.slice(from, at - from));
-                from = at;
+        for (int at = 0; at < end; at += batch.sizeInBytes()) {
+            boolean isUnchanged = isUnchanged(batch.wrap(batches, at));
+            if (!isUnchanged || at - from >= APPEND_BYTES) {
+                append(batches, from, at);
+                from = isUnchanged ? at : at + batch.sizeInBytes();
             }
+            if (!isUnchanged)
+                replace(batch);
         }
+        append(batches, from, end);
+        // Compaction may have removed the offsets before the limit.
+        if (extent.getEndOffset() > limit.getEndOffset())
+            fillUpTo(limit.getEndOffset(), extent.getLastEpoch());
         job.advance(extent.getBytes());
     }
 
-    private void append(ByteBuffer batches) throws IOException {
-        long replicated = unreplicatedEnds.size() < MAX_UNREPLICATED ? 0 : unreplicatedEnds.remove();
-        long expected = nextOffset;
-        nextOffset = leader.run(job, "the disk or the followers", partition -> {
-            LeaderMirroring copy = copyOf(partition);
-            if (copy.log().nextOffset() != expected)
-                throw new TransientFailure("The log of " + leader.id().topicPartition() + " has changed.");
-            if (!copy.hasRoom())
-                throw failure("its disk is full");
-            if (copy.log().highWatermark() < replicated || partition.isDiskBlocked())
-                return Optional.empty();
-            String refusal = copy.append(batches);
-            if (refusal != null && copy.isLeading())
-                throw failure(refusal);
-            return refusal == null ? Optional.of(copy.log().nextOffset()) : Optional.empty();
-        });
-        unreplicatedEnds.add(nextOffset);
+    private void append(ByteBuffer batches, int from, int to) throws IOException {
+        if (to > from)
+            log.append(batches.slice(from, to - from));
     }
 
-    /** Returns once all records are committed. */
-    LedPartition awaitReplicas() throws IOException {
-        if (nextOffset != range.endOffset())
-            throw failure("it ends at offset " + nextOffset + " instead of " + range.endOffset());
-        return leader.run(job, "the followers", partition -> {
-            LeaderMirroring copy = copyOf(partition);
-            if (copy.log().highWatermark() < range.endOffset())
-                return Optional.empty();
-            copy.deleteBelow(range.startOffset());
-            return Optional.of(LeaderReports.of(leader.id(), leader.leaderEpoch()));
-        });
+    private boolean isUnchanged(RecordBatch batch) {
+        return batch.baseOffset() >= log.nextOffset() && batch.nextOffset() <= limit.getEndOffset()
+                && !(batch.isControl() && batch.baseOffset() >= limit
+                        .getAbortedFromOrDefault(batch.producerId(), Long.MAX_VALUE));
     }
 
-    private LeaderMirroring copyOf(Partition partition) throws TransientFailure {
-        LeaderMirroring copy = partition.mirroring();
-        if (copy == null)
-            throw new TransientFailure(
-                    "Another run has finished the restore of " + leader.id().topic() + ".");
-        return copy;
+    private void replace(RecordBatch batch) throws IOException {
+        long end = Math.min(batch.nextOffset(), limit.getEndOffset());
+        if (end <= resumedOffset || batch.baseOffset() >= end)
+            return;
+        if (batch.baseOffset() < log.nextOffset()) {
+            // The abort markers of a gap have taken its offsets.
+            gaps.extend(log.partition(), batch.baseOffset(), end);
+            fillUpTo(end, batch.leaderEpoch());
+        } else {
+            log.append(batch.isControl() ? SyntheticBatches.abortInsteadOf(batch)
+                    : BatchRewrite.endingBefore(batch, end));
+        }
     }
 
-    private IOException failure(String reason) {
-        return new IOException("Failed to restore " + leader.id().topicPartition() + ": " + reason + ".");
+    @Override
+    public void lose(LogExtent extent, String cause) throws IOException {
+        if (isStopped)
+            return;
+        long end = endOf(extent);
+        LogGap.Builder gap = LogGap.newBuilder().setTopic(log.partition().topic())
+                .setPartition(log.partition().partition()).setEndOffset(end).setCause(cause).setObjectCount(1)
+                .setBaseOffset(Math.max(extent.getBaseOffset(), end > resumedOffset ? resumedOffset : 0));
+        switch (onDamage) {
+            case FAIL, UNRECOGNIZED -> throw new DamagedObjectException(cause);
+            case STOP_PARTITION -> isStopped = true;
+            case SKIP -> skip(extent, gap);
+        }
+        gaps.add(gap.build());
+    }
+
+    private void skip(LogExtent extent, LogGap.Builder gap) throws IOException {
+        if (log.nextOffset() < endOf(extent))
+            abortOpenTransactions(extent, gap);
+        fillUpTo(endOf(extent), extent.getLastEpoch());
+        job.advance(extent.getBytes());
+    }
+
+    /**
+     * The gap may have had the abort marker of any of them, without which the producer's next commit would cover its
+     * records. The markers may need more offsets than the gap has; at the log's end, the promotion aborts the rest.
+     */
+    private void abortOpenTransactions(LogExtent extent, LogGap.Builder gap) throws IOException {
+        RestoredLog.LogTail tail = log.tail();
+        if (tail.transactions().isEmpty())
+            return;
+        gap.setAbortedCount(tail.transactions().size()).setAbortedFromOffset(tail.transactions().stream()
+                .mapToLong(RestoredLog.UnendedTransaction::firstOffset).min().orElseThrow());
+        log.append(SyntheticBatches.aborts(
+                tail.transactions().stream().limit(limit.getEndOffset() - log.nextOffset()).toList(),
+                log.nextOffset(), tail.lastEpoch(), extent.getMaxTimestampMs()));
+    }
+
+    /** Lets the log end at an offset, so that a later run continues there, and no new record gets a lost one's offset. */
+    private void fillUpTo(long endOffset, int leaderEpoch) throws IOException {
+        if (log.nextOffset() < endOffset)
+            log.append(SyntheticBatches.filler(endOffset - 1, leaderEpoch));
     }
 }

@@ -1,15 +1,14 @@
 package io.tidemark.broker.backup.restore;
 
 import io.tidemark.broker.backup.job.BrokerSteps;
+import io.tidemark.broker.backup.job.LogLimit;
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedRange;
 import io.tidemark.broker.backup.store.SavedTopic;
-import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
-import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -20,23 +19,29 @@ import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.RestoreTarget;
 import io.tidemark.common.status.RestoreArguments;
-import io.tidemark.common.status.RestoredTopicSummary;
+import io.tidemark.replication.objectstore.DamagedObjectException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
 /**
  * The topics that a restore creates in this cluster. Making the plan changes nothing, and refuses a restore that would
  * touch a topic which it has not created itself.
+ *
+ * @param limits for the partitions that do not get all of their saved logs
+ * @param lossCause why partitions are lost; empty if none is
  */
-record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
+record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit> limits, String lossCause) {
     /** These name the brokers of the former cluster. */
     private static final Set<String> DROPPED_CONFIGS = Set.of(
             TopicKeys.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
@@ -44,76 +49,50 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
 
     private static final int MAX_NAMED_TOPICS = 10;
 
-    /** @param defaults those of its former brokers */
-    record PlannedTopic(RestoreTarget target, Map<String, String> defaults, long bytes, boolean wasFinished) {
-        /** Turns the former defaults into configs of the topic where this cluster has others. */
-        RestoreTarget withDefaults(TopicConfig here) {
-            RestoreTarget.Builder completed = target.toBuilder();
-            defaults.forEach((name, value) -> {
-                if (!target.containsConfigs(name) && DynamicConfigKeys.TOPIC.find(name)
-                        .filter(key -> !text(here, key).equals(value)).isPresent())
-                    completed.putConfigs(name, value);
-            });
-            return completed.build();
-        }
-
-        private static <T> String text(TopicConfig config, ConfigKey<T> key) {
-            return key.print(config.get(key));
-        }
-
-        private String config(ConfigKey<?> key) {
-            return target.getConfigsOrDefault(key.name(), defaults.getOrDefault(key.name(), "")).strip();
-        }
-
-        /** Returns a negative number if its records do not expire. */
-        long retentionMs() {
-            return config(TopicKeys.CLEANUP_POLICY).contains("delete")
-                    && TopicKeys.RETENTION_MS
-                            .parse(config(TopicKeys.RETENTION_MS)) instanceof Parsed.Good<Long> parsed
-                                    ? parsed.value() : -1;
-        }
-
-        RestoredTopicSummary summary() {
-            return RestoredTopicSummary.newBuilder().setTopic(target.getName())
-                    .setPartitionCount(target.getPartitionCount())
-                    .setReplicationFactor(target.getReplicationFactor()).setBytes(bytes)
-                    .setWasFinished(wasFinished).build();
-        }
-    }
-
     static RestorePlan of(BlockReader blocks, RestorePoint point, RestoreArguments arguments,
             ClusterImage image) throws IOException {
-        int brokers = BrokerSteps.unfencedBrokers(image).size();
-        checkArguments(arguments, brokers);
-        List<SavedTopic> saved = blocks.topicsOf(point).stream()
-                .filter(each -> !arguments.hasTopic() || each.getName().equals(arguments.getTopic()))
-                .sorted(Comparator.comparing(SavedTopic::getName)).toList();
-        if (arguments.hasTopic() && saved.isEmpty())
-            throw new IOException("The restore point " + PointName.of(point) + " has no topic "
-                    + arguments.getTopic() + ": check the name, or choose another point.");
-        if (!arguments.hasTopic())
+        checkArguments(arguments, BrokerSteps.unfencedBrokers(image).size());
+        TopicChoice choice = new TopicChoice(arguments);
+        List<SavedTopic> saved = choice.among(topicsOf(blocks, point), point);
+        if (choice.isCluster())
             requireEmpty(image, point);
-        Map<Uuid, List<SavedRange>> ranges = SavedRange.ofTopics(blocks, point, saved);
+        SavedRanges ranges = new SavedRanges(blocks, point);
         List<PlannedTopic> topics = new ArrayList<>();
         for (SavedTopic each : saved) {
-            List<SavedRange> partitions = Objects.requireNonNull(ranges.get(Uuid.fromString(each.getId())));
-            RestoreTarget target = target(each, arguments, image)
-                    .setState(state(point, each, partitions).setRestoredAlone(arguments.hasTopic())).build();
-            topics.add(new PlannedTopic(target, each.getDefaultsMap(),
-                    partitions.stream().mapToLong(SavedRange::bytes).sum(), wasFinished(target, image)));
+            List<SavedRange> partitions = ranges.of(each, arguments.getSkipDamaged());
+            MirroredTopicChanged.Builder state = state(point, each, partitions)
+                    .setRestoredAlone(!choice.isCluster());
+            if (arguments.hasUntilMs())
+                state.setRestoredUntilMs(arguments.getUntilMs());
+            RestoreTarget target = target(each, choice, arguments, image).setState(state).build();
+            topics.add(new PlannedTopic(target, each.getDefaultsMap(), partitions, wasFinished(target, image)));
         }
-        return new RestorePlan(point, topics);
+        return new RestorePlan(point, topics, topics.stream().flatMap(RestorePlan::lostLogs).toList(),
+                ranges.cause());
     }
 
+    private static List<SavedTopic> topicsOf(BlockReader blocks, RestorePoint point) throws IOException {
+        try {
+            return blocks.topicsOf(point);
+        } catch (DamagedObjectException e) {
+            throw new DamagedObjectException(e.getMessage() + " It lists the topics of the restore point "
+                    + PointName.of(point) + ", so --skip-damaged cannot help: choose another point.");
+        }
+    }
+
+    private static Stream<LogLimit> lostLogs(PlannedTopic topic) {
+        return IntStream.range(0, topic.partitions().size())
+                .filter(number -> topic.partitions().get(number).equals(SavedRanges.LOST))
+                .mapToObj(number -> LogLimit.newBuilder().setTopicId(topic.savedId().toString())
+                        .setPartition(number).setLost(true).build());
+    }
+
+    /** For a restore of one topic. */
     static String nameHere(RestoreArguments arguments, String savedName) {
         return arguments.hasNewName() ? arguments.getNewName() : savedName;
     }
 
     private static void checkArguments(RestoreArguments arguments, int brokers) throws IOException {
-        if (arguments.hasNewName() && (!arguments.hasTopic() || !Topic.isValid(arguments.getNewName())
-                || Topic.isInternal(arguments.getNewName())))
-            throw new IOException(
-                    "--as needs --topic, and a name of up to 249 ASCII letters, digits, dots, underscores and hyphens that is not internal.");
         if (arguments.getReplicationFactor() < 0 || arguments.getReplicationFactor() > brokers)
             throw new IOException("The replication factor must be from 1 to " + brokers
                     + ", the number of running brokers.");
@@ -136,7 +115,7 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
             if (!Topic.isInternal(each.name())
                     && (state == null || !state.getRestorePoint().equals(PointName.of(point).toString())))
                 throw conflict(each, image,
-                        "A whole cluster is restored only into an empty one; restore single topics with --topic.");
+                        "A whole cluster is restored only into an empty one; restore single topics with --topic or --topics.");
         }
     }
 
@@ -146,7 +125,8 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
             return false;
         MirroredTopicChanged state = image.mirrors().topic(existing.id());
         if (state == null || !state.getRestorePoint().equals(target.getState().getRestorePoint())
-                || !state.getRestoredTopicId().equals(target.getState().getRestoredTopicId()))
+                || !state.getRestoredTopicId().equals(target.getState().getRestoredTopicId())
+                || state.getRestoredUntilMs() != target.getState().getRestoredUntilMs())
             throw conflict(existing, image, "Choose another name with --as, or delete it first.");
         return !image.mirrors().isBeingRestored(existing.id());
     }
@@ -155,15 +135,17 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
         MirroredTopicChanged state = image.mirrors().topic(existing.id());
         return new IOException(state != null && image.mirrors().isBeingRestored(existing.id())
                 ? "The topic " + existing.name() + " is partly restored. Continue with --point "
-                        + state.getRestorePoint() + ", or delete it."
+                        + state.getRestorePoint()
+                        + (state.hasRestoredUntilMs() ? " --until " + Instant.ofEpochMilli(state.getRestoredUntilMs()) : "")
+                        + ", or delete it."
                 : "The topic " + existing.name() + " exists. " + remedy);
     }
 
-    private static RestoreTarget.Builder target(SavedTopic saved, RestoreArguments arguments,
+    private static RestoreTarget.Builder target(SavedTopic saved, TopicChoice choice, RestoreArguments arguments,
             ClusterImage image)
             throws IOException {
         RestoreTarget.Builder target = RestoreTarget.newBuilder()
-                .setName(nameHere(arguments, saved.getName()))
+                .setName(choice.nameHere(saved.getName()))
                 .setPartitionCount(saved.getPartitionCount())
                 .setReplicationFactor(arguments.getReplicationFactor() > 0 ? arguments.getReplicationFactor()
                         : Math.min(saved.getReplicationFactor(), image.brokers().all().size()))
@@ -176,7 +158,7 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
                     .putAllConfigs(image.configs().of(ConfigResource.topic(begun.name())).values());
         if (begun == null || image.mirrors().isBeingRestored(begun.id()))
             target.putAllConfigs(arguments.getConfigsMap());
-        return arguments.hasTopic() ? target
+        return !choice.isCluster() ? target
                 : target.setMirrored(MirroredTopicChanged.parseFrom(saved.getMirrored()));
     }
 
@@ -193,6 +175,27 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
                         .setLogStartOffset(range.startOffset());
         }
         return state;
+    }
+
+    /** Returns the time whose state the topics get. */
+    long timeMs() {
+        return topics.stream().map(each -> each.target().getState())
+                .filter(MirroredTopicChanged::hasRestoredUntilMs).map(MirroredTopicChanged::getRestoredUntilMs)
+                .findFirst().orElse(point.getTimeMs());
+    }
+
+    RestorePlan without(List<PlannedTopic> some) {
+        Set<String> names = some.stream().map(PlannedTopic::name).collect(Collectors.toSet());
+        return new RestorePlan(point, topics.stream().filter(each -> !names.contains(each.name())).toList(),
+                limits, lossCause);
+    }
+
+    /** Returns a plan in which some topics keep their records for ever. */
+    RestorePlan keeping(List<PlannedTopic> some) {
+        Set<String> names = some.stream().map(PlannedTopic::name).collect(Collectors.toSet());
+        return new RestorePlan(point,
+                topics.stream().map(each -> names.contains(each.name()) ? each.withoutExpiry() : each).toList(),
+                limits, lossCause);
     }
 
     List<PlannedTopic> unfinished() {
@@ -228,7 +231,7 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics) {
     }
 
     static String namesOf(List<PlannedTopic> topics) {
-        List<String> names = topics.stream().map(each -> each.target().getName()).toList();
+        List<String> names = topics.stream().map(PlannedTopic::name).toList();
         return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED_TOPICS)))
                 + (names.size() > MAX_NAMED_TOPICS ? " and other topics" : "");
     }

@@ -7,11 +7,7 @@ import io.tidemark.broker.backup.job.LeaderReports;
 import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.job.TransientFailure;
-import io.tidemark.broker.backup.store.BackupKeys;
-import io.tidemark.broker.backup.store.BlockReader;
-import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.PointName;
-import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -22,22 +18,18 @@ import io.tidemark.common.mirror.RestoreTarget;
 import io.tidemark.common.mirror.RestoreTargets;
 import io.tidemark.common.mirror.RestoredSettings;
 import io.tidemark.common.status.BackupRequest;
-import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run of a restore, on the broker that the command has asked. Used by the thread of its job. */
-public final class RestoreRun {
+/** Carries out the plan of a restore, on the broker that the command has asked. Used by the thread of its job. */
+final class RestoreRun {
     /** How long it repeats its steps without any progress. */
     private static final int PATIENCE_MS = 120_000;
     private static final int RETRY_MS = 250;
@@ -46,80 +38,58 @@ public final class RestoreRun {
     private static final int PARTITIONS_PER_CHANGE = 500;
     private static final int SETTINGS_KIB_PER_CHANGE = 1_000;
 
+    /** With this name, a broker of release 1.1.0 finds no topic for a step. */
+    private static final String NO_TOPIC = "*";
+
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRun.class);
 
     private final BackupContext context;
     private final BrokerSteps brokers;
     private final RestoreArguments arguments;
     private final BackupJob job;
-    private final Set<String> defects = new LinkedHashSet<>();
+    private final RestoreOutcome outcome;
 
-    public RestoreRun(BackupContext context, BrokerSteps brokers, RestoreArguments arguments, BackupJob job) {
+    RestoreRun(BackupContext context, BrokerSteps brokers, RestoreArguments arguments, RestoreOutcome outcome,
+            BackupJob job) {
         this.context = context;
         this.brokers = brokers;
         this.arguments = arguments;
+        this.outcome = outcome;
         this.job = job;
     }
 
-    public BackupResponse run() throws IOException {
-        context.requireLevel();
-        job.enter("Reading the restore point", 0);
-        ClusterImage image = context.synchronize(job);
-        RestorePoint point = new PointSelection(context.catalog(), image).toRestore(arguments);
-        BlockReader blocks = context.reader(point.getHistory());
-        RestorePlan plan = RestorePlan.of(blocks, point, arguments, image);
-        RetentionForecast retention = new RetentionForecast(plan, blocks, context.clock().wallMs());
-        if (!arguments.getAllowExpiry())
-            retention.requireMostRetained();
-        defects.addAll(plan.ignoredOptions(arguments));
-        boolean hasSettings = plan.hasRestoredSettings(image);
-        List<MetadataRecord> settings = arguments.hasTopic() || hasSettings ? List.of() : readSettings(point);
-        if (!arguments.getDryRun()) {
-            LOG.info("Restoring {} topics from restore point {}", plan.unfinished().size(),
-                    PointName.of(point));
-            carryOut(plan, settings);
-            LOG.info("Restored {} topics from restore point {}", plan.unfinished().size(),
-                    PointName.of(point));
-        }
-        BackupResponse.Builder response = BackupResponse.newBuilder().addPoints(PointCatalog.summaryOf(point))
-                .addAllDefects(defects);
-        plan.topics().forEach(each -> response.addTopics(each.summary()));
-        retention.warning().ifPresent(response::addWarnings);
-        if (hasSettings && !arguments.hasTopic())
-            response.addWarnings(
-                    "An earlier run has restored the settings. Secrets or configs that it left out are still missing.");
-        return response.build();
+    /** Whether a broker of release 1.1.0 would ignore a part of the steps. */
+    static boolean excludesOlderBrokers(RestoreArguments arguments) {
+        return arguments.hasTopicPattern() || arguments.hasUntilMs() || arguments.getSkipDamaged();
     }
 
-    private List<MetadataRecord> readSettings(RestorePoint point) throws IOException {
-        StoredSettings stored = new StoredSettings(context.reader(point.getHistory()), point);
-        if (arguments.getSkipSecrets())
-            return stored.plain();
-        String remedy = " To restore everything else, use --skip-secrets.";
-        if (point.getOmittedSecretCount() > 0)
-            throw new IOException(StoredSettings.NO_SECRETS + remedy);
-        return Stream.concat(stored.plain().stream(),
-                stored.secrets(context.config(BackupKeys.BACKUP_PASSPHRASE))
-                        .orElseThrow(() -> new IOException(StoredSettings.WRONG_PASSPHRASE + remedy))
-                        .stream())
-                .toList();
-    }
-
-    /** ACLs come before the topics that they protect, and offsets before clients may write. */
-    private void carryOut(RestorePlan plan, List<MetadataRecord> settings) throws IOException {
+    /**
+     * ACLs come before the topics that they protect, and offsets before clients may write.
+     *
+     * @param hasRoom holds while the rest of the records fit
+     */
+    void run(RestorePlan plan, List<MetadataRecord> settings, BrokerSteps.StepCondition hasRoom)
+            throws IOException {
+        LOG.info("Restoring {} topics from restore point {}", plan.unfinished().size(),
+                PointName.of(plan.point()));
         repeat(() -> restoreSettings(settings));
         repeat(() -> createTopics(plan));
-        if (plan.unfinished().isEmpty())
+        if (!plan.unfinished().isEmpty())
+            repeat(() -> fillTopics(plan, hasRoom));
+        LOG.info("Ended the restore from restore point {}", PointName.of(plan.point()));
+    }
+
+    private void fillTopics(RestorePlan plan, BrokerSteps.StepCondition hasRoom) throws IOException {
+        job.enter("Restoring records", plan.unfinished().stream().mapToLong(PlannedTopic::bytes).sum());
+        StepResult loaded = brokers.run(job, request(plan, plan.unfinished(), RestoreStep.Phase.LOAD_RECORDS),
+                hasRoom);
+        List<PlannedTopic> filled = outcome.addGaps(plan, loaded, arguments.getSkipDamaged());
+        if (filled.isEmpty())
             return;
-        repeat(() -> {
-            job.enter("Restoring records",
-                    plan.unfinished().stream().mapToLong(RestorePlan.PlannedTopic::bytes).sum());
-            StepResult loaded = runPhase(plan, RestoreStep.Phase.LOAD_RECORDS);
-            List<RestoreTarget> complete = requireLoaded(plan, loaded);
-            if (!arguments.getSkipOffsets() && plan.point().getOffsetsCount() > 0)
-                commitOffsets(plan);
-            finishTopics(complete);
-        });
+        List<RestoreTarget> complete = requireLoaded(filled, loaded);
+        if (!arguments.getSkipOffsets() && plan.point().getOffsetsCount() > 0)
+            commitOffsets(plan, filled);
+        finishTopics(complete);
     }
 
     private interface RepeatableStep {
@@ -176,11 +146,11 @@ public final class RestoreRun {
     }
 
     /** Returns the targets with the leader epochs in which their logs are complete. */
-    private List<RestoreTarget> requireLoaded(RestorePlan plan, StepResult loaded) throws IOException {
+    private List<RestoreTarget> requireLoaded(List<PlannedTopic> topics, StepResult loaded) throws IOException {
         ClusterImage image = context.image();
         List<TopicImage> unpromoted = new ArrayList<>();
         List<RestoreTarget> targets = new ArrayList<>();
-        for (RestorePlan.PlannedTopic each : plan.unfinished()) {
+        for (PlannedTopic each : topics) {
             TopicImage topic = image.topics().topic(each.target().getName());
             if (topic == null)
                 throw new IOException(
@@ -188,6 +158,7 @@ public final class RestoreRun {
             if (image.mirrors().isBeingRestored(topic.id()))
                 unpromoted.add(topic);
             RestoreTarget.Builder target = each.target().toBuilder().setTopicId(UuidValues.of(topic.id()));
+            target.getStateBuilder().setRestoredWithGaps(outcome.hasGaps(each));
             topic.partitions().forEach(partition -> target.addLeaderEpochs(partition.leaderEpoch()));
             targets.add(target.build());
         }
@@ -195,14 +166,16 @@ public final class RestoreRun {
         return targets;
     }
 
-    private void commitOffsets(RestorePlan plan) throws IOException {
+    private void commitOffsets(RestorePlan plan, List<PlannedTopic> topics) throws IOException {
         job.enter("Restoring offsets", 0);
         String name = Topic.GROUP_METADATA_TOPIC_NAME;
         if (context.image().topics().topic(name) == null)
             context.broker().topics().createMissing(name, null);
         ClusterImage image = context.awaitImage(job, name, each -> each.topics().topic(name) != null);
-        LeaderReports.requireAll(List.of(Objects.requireNonNull(image.topics().topic(name))),
-                runPhase(plan, RestoreStep.Phase.COMMIT_OFFSETS));
+        StepResult committed = brokers.run(job, request(plan, topics, RestoreStep.Phase.COMMIT_OFFSETS));
+        LeaderReports.requireAll(List.of(Objects.requireNonNull(image.topics().topic(name))), committed);
+        outcome.addDefects(committed.getSkippedBlocksList().stream()
+                .map(each -> each + " The offsets of groups in it are not restored.").toList());
     }
 
     private void finishTopics(List<RestoreTarget> targets) throws IOException {
@@ -213,15 +186,19 @@ public final class RestoreRun {
     }
 
     private void change(BackupChange.Builder change) throws IOException {
-        defects.addAll(context.change(job, change));
+        outcome.addDefects(context.change(job, change));
     }
 
-    private StepResult runPhase(RestorePlan plan, RestoreStep.Phase phase) throws IOException {
+    private BackupRequest.Builder request(RestorePlan plan, List<PlannedTopic> topics, RestoreStep.Phase phase) {
         RestoreStep step = RestoreStep.newBuilder().setPhase(phase)
                 .setPoint(PointName.of(plan.point()).toString())
-                .setTopic(RestorePlan.nameHere(arguments, arguments.getTopic()))
+                .setTopic(excludesOlderBrokers(arguments) ? NO_TOPIC
+                        : RestorePlan.nameHere(arguments, arguments.getTopic()))
+                .addAllTopics(topics.stream().map(PlannedTopic::name).toList()).addAllLimits(plan.limits())
+                .setOnDamage(arguments.getSkipDamaged() ? RestoreStep.OnDamage.SKIP
+                        : RestoreStep.OnDamage.STOP_PARTITION)
                 .setMetadataEndOffset(context.image().endOffset()).build();
-        return brokers.run(job, BackupRequest.newBuilder().setRestoreStep(step.toByteString()));
+        return BackupRequest.newBuilder().setRestoreStep(step.toByteString());
     }
 
     /** Splits a list into parts of a bounded weight; a heavier item is a part of its own. */

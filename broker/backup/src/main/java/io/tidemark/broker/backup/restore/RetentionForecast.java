@@ -1,11 +1,9 @@
 package io.tidemark.broker.backup.restore;
 
-import io.tidemark.broker.backup.restore.RestorePlan.PlannedTopic;
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.LogExtent;
 import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.SavedLog;
-import io.tidemark.common.metadata.record.UuidValues;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -62,26 +60,34 @@ final class RetentionForecast {
 
     RetentionForecast(RestorePlan plan, BlockReader blocks, long nowMs) throws IOException {
         this.nowMs = nowMs;
-        pointMs = plan.point().getTimeMs();
+        pointMs = plan.timeMs();
         for (PlannedTopic each : plan.unfinished()) {
             if (each.bytes() > 0 && each.retentionMs() >= 0)
-                bySavedId.put(UuidValues.toUuid(each.target().getState().getRestoredTopicId()),
-                        new TopicForecast(each));
+                bySavedId.put(each.savedId(), new TopicForecast(each));
         }
-        blocks.forEachLog(plan.point(), log -> {
+        new IntactBlocks(blocks).forEachLog(plan.point(), log -> {
             TopicForecast forecast = bySavedId.get(PartitionId.of(log).topicId());
             if (forecast != null)
                 forecast.add(log);
         });
     }
 
-    /** Throws if retention would undo most of the restore of a topic. */
-    void requireMostRetained() throws IOException {
-        List<TopicForecast> affected = bySavedId.values().stream().filter(TopicForecast::losesMost).toList();
-        if (!affected.isEmpty())
-            throw new IOException("The records of " + namesOf(affected)
-                    + " are so old that retention may delete most or all of them soon after the restore. "
-                    + "Keep them with --config retention.ms=-1, or accept that with --allow-expiry.");
+    /** Returns the topics of whose restore retention would undo the most. */
+    List<PlannedTopic> losingMost() {
+        return bySavedId.values().stream().filter(TopicForecast::losesMost).map(each -> each.topic).toList();
+    }
+
+    List<PlannedTopic> losingAny() {
+        return bySavedId.values().stream().filter(each -> each.losesMost() || each.losesSome())
+                .map(each -> each.topic).toList();
+    }
+
+    /** Returns why these topics are not restored, with the remedy. */
+    static String refusal(List<PlannedTopic> topics) {
+        return "The records of " + RestorePlan.namesOf(topics)
+                + " are so old that retention may delete most or all of them soon after the restore. "
+                + "Keep them with --keep-expiring, which is --config retention.ms=-1 for such topics only, "
+                + "or accept that with --allow-expiry.";
     }
 
     Optional<String> warning() {
@@ -89,7 +95,7 @@ final class RetentionForecast {
         return affected.stream().map(TopicForecast::firstLossMs).min(Long::compare)
                 .map(atMs -> "Retention may delete the oldest records of " + namesOf(affected)
                         + (atMs == nowMs ? " at once" : " from " + Instant.ofEpochMilli(atMs) + " on")
-                        + ". To keep them, restore with --config retention.ms=-1.");
+                        + ". To keep them, restore with --keep-expiring.");
     }
 
     private static String namesOf(List<TopicForecast> forecasts) {

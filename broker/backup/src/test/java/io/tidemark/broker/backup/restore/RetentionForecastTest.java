@@ -1,7 +1,6 @@
 package io.tidemark.broker.backup.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.backup.point.ModelledBackup;
 import io.tidemark.broker.backup.store.RestorePoint;
@@ -22,8 +21,8 @@ class RetentionForecastTest {
 
     @Test
     void recordsInTheLastTenthOfTheirRetentionTimeStopARestoreOfANewPoint() throws IOException {
-        assertThatThrownBy(forecast("delete", 1_100)::requireMostRetained)
-                .hasMessageContaining("orders are so old");
+        assertThat(RetentionForecast.refusal(forecast("delete", 1_100).losingMost()))
+                .contains("orders are so old");
         assertThat(forecast("delete", 1_100).warning().orElseThrow())
                 .contains("orders from 1970-01-01T00:00:01.101Z on");
         assertThat(forecast("delete", 900).warning().orElseThrow()).contains("orders at once");
@@ -33,7 +32,7 @@ class RetentionForecastTest {
     void recordsThatStayForLongerAreNoReasonForAWarning() throws IOException {
         for (RetentionForecast each : List.of(forecast("delete", 1_200), forecast("delete", -1),
                 forecast("delete", Long.MAX_VALUE), forecast("compact", 1))) {
-            each.requireMostRetained();
+            assertThat(each.losingAny()).isEmpty();
             assertThat(each.warning()).isEmpty();
         }
     }

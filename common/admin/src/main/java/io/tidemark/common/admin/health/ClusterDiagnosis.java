@@ -60,6 +60,7 @@ public final class ClusterDiagnosis {
         findings.addAll(RegistryFindings.of(cluster));
         findings.addAll(MirrorFindings.of(cluster));
         findings.addAll(BackupFindings.of(cluster));
+        findings.addAll(RestoreFindings.of(cluster));
         findings.addAll(CertificateFindings.of(cluster));
         findings.addAll(RemoteStorageFindings.of(cluster));
         findings.addAll(DamageFindings.of(cluster));

@@ -108,11 +108,13 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
     }
 
     /** A mirror's topic returns to its mirror, and stays read-only if it was. */
-    private MirroredTopicChanged finished(MirroredTopicChanged state, RestoreTarget target) {
+    private MirroredTopicChanged finished(MirroredTopicChanged begun, RestoreTarget target) {
+        MirroredTopicChanged.Builder state = begun.toBuilder()
+                .setRestoredWithGaps(target.getState().getRestoredWithGaps());
         MirroredTopicChanged former = target.getMirrored();
         if (batch.image().mirrors().mirror(former.getMirror()) == null)
-            return state.toBuilder().setPromoted(true).build();
-        return state.toBuilder().setMirror(former.getMirror()).setSourceTopicId(former.getSourceTopicId())
+            return state.setPromoted(true).build();
+        return state.setMirror(former.getMirror()).setSourceTopicId(former.getSourceTopicId())
                 .setPromoted(former.getPromoted()).setTombstoneHorizonMs(former.getTombstoneHorizonMs())
                 .build();
     }
@@ -127,7 +129,8 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
     private @Nullable MirroredTopicChanged ownState(TopicImage topic, RestoreTarget target) {
         MirroredTopicChanged state = batch.image().mirrors().topic(topic.id());
         return state != null && state.getRestorePoint().equals(target.getState().getRestorePoint())
-                && state.getRestoredTopicId().equals(target.getState().getRestoredTopicId()) ? state : null;
+                && state.getRestoredTopicId().equals(target.getState().getRestoredTopicId())
+                && state.getRestoredUntilMs() == target.getState().getRestoredUntilMs() ? state : null;
     }
 
     private static Optional<Refusal> refused(RestoreTarget target, String why) {

@@ -1,0 +1,120 @@
+package io.tidemark.broker.backup.restore;
+
+import io.tidemark.broker.backup.job.BackupContext;
+import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.job.BrokerSteps;
+import io.tidemark.broker.backup.job.DiskReport;
+import io.tidemark.broker.backup.store.BackupKeys;
+import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.status.RestoreArguments;
+import io.tidemark.common.status.UnfinishedRestores;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the restores that commands ask of this broker, one at a time, and knows which topics they are filling. */
+public final class RestoreCoordinator {
+    /** The most topics in each list of the status. */
+    static final int MAX_LISTED = 20;
+
+    private final BackupContext context;
+    private final BrokerSteps steps;
+    private final BrokerSteps measurements;
+    private volatile Set<String> runningTopics = Set.of();
+
+    /** @param measurements asks the brokers for their disks */
+    public RestoreCoordinator(BackupContext context, BrokerSteps steps, BrokerSteps measurements) {
+        this.context = context;
+        this.steps = steps;
+        this.measurements = measurements;
+    }
+
+    /** On the thread of the job. */
+    public BackupResponse run(RestoreArguments arguments, BackupJob job) throws IOException {
+        context.requireLevel();
+        job.enter("Reading the restore point", 0);
+        ClusterImage image = context.synchronize(job);
+        RestoreOutcome outcome = new RestoreOutcome();
+        RestorePlan plan = new RestorePlanner(context, arguments, outcome, job).plan(image);
+        List<MetadataRecord> settings = readSettings(plan, arguments, image, outcome);
+        checkBrokers(plan, arguments, outcome);
+        if (arguments.getDryRun())
+            return outcome.toResponse(plan);
+        runningTopics = plan.unfinished().stream().map(PlannedTopic::name).collect(Collectors.toUnmodifiableSet());
+        try {
+            new RestoreRun(context, steps, arguments, outcome, job).run(plan, settings,
+                    () -> new SpaceForecast(plan.unfinished(), context.image(), measurements.measureDisks(true))
+                            .requireRoom(SpaceGuard.STOPPED));
+        } finally {
+            runningTopics = Set.of();
+        }
+        return outcome.toResponse(plan);
+    }
+
+    private List<MetadataRecord> readSettings(RestorePlan plan, RestoreArguments arguments, ClusterImage image,
+            RestoreOutcome outcome) throws IOException {
+        if (!new TopicChoice(arguments).isCluster())
+            return List.of();
+        if (plan.hasRestoredSettings(image)) {
+            outcome.warn(
+                    "An earlier run has restored the settings. Secrets or configs that it left out are still missing.");
+            return List.of();
+        }
+        StoredSettings stored = new StoredSettings(context.reader(plan.point().getHistory()), plan.point());
+        if (arguments.getSkipSecrets())
+            return stored.plain();
+        String remedy = " To restore everything else, use --skip-secrets.";
+        if (plan.point().getOmittedSecretCount() > 0)
+            throw new IOException(StoredSettings.NO_SECRETS + remedy);
+        return Stream.concat(stored.plain().stream(),
+                stored.secrets(context.config(BackupKeys.BACKUP_PASSPHRASE))
+                        .orElseThrow(() -> new IOException(StoredSettings.WRONG_PASSPHRASE + remedy))
+                        .stream())
+                .toList();
+    }
+
+    /** Checks that the brokers have room, and support the options. Those of release 1.1.0 report no disks. */
+    private void checkBrokers(RestorePlan plan, RestoreArguments arguments, RestoreOutcome outcome)
+            throws IOException {
+        if (plan.unfinished().isEmpty())
+            return;
+        SortedMap<Integer, DiskReport> disks = measurements.measureDisks(true);
+        ClusterImage image = context.image();
+        for (BrokerImage each : image.brokers().all()) {
+            if (disks.containsKey(each.id()))
+                continue;
+            String silent = "Broker " + each.id() + " is down or of an earlier release";
+            if (!each.isFenced() && RestoreRun.excludesOlderBrokers(arguments))
+                throw new IOException(silent
+                        + ". --topics, --until and --skip-damaged need all running brokers: upgrade it, or try again.");
+            outcome.warn(silent + ", so the space on its disks is not checked.");
+        }
+        new SpaceForecast(plan.unfinished(), image, disks)
+                .requireRoom("The restore does not fit, and has changed nothing.");
+    }
+
+    /** On any thread. */
+    public UnfinishedRestores unfinished(ClusterImage image) {
+        Set<String> running = runningTopics;
+        UnfinishedRestores.Builder restores = UnfinishedRestores.newBuilder();
+        for (MirroredTopicChanged each : image.mirrors().beingRestored()) {
+            String name = Objects.requireNonNull(image.topics().topic(UuidValues.toUuid(each.getTopicId()))).name();
+            boolean isRunning = running.contains(name);
+            if (isRunning)
+                restores.setRunningTotal(restores.getRunningTotal() + 1);
+            if ((isRunning ? restores.getRunningList() : restores.getOthersList()).size() < MAX_LISTED)
+                (isRunning ? restores.addRunningBuilder() : restores.addOthersBuilder()).setTopic(name)
+                        .setPoint(each.getRestorePoint());
+        }
+        return restores.build();
+    }
+}

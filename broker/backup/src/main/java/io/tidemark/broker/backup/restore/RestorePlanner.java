@@ -1,0 +1,65 @@
+package io.tidemark.broker.backup.restore;
+
+import io.tidemark.broker.backup.job.BackupContext;
+import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.store.BlockReader;
+import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.status.RestoreArguments;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes the plan of a restore, and checks all that can be checked before anything changes. */
+record RestorePlanner(BackupContext context, RestoreArguments arguments, RestoreOutcome outcome, BackupJob job) {
+    RestorePlan plan(ClusterImage image) throws IOException {
+        RestoreSource source = new RestoreSource(context.catalog(), image, arguments);
+        RestorePoint point = source.point();
+        BlockReader blocks = context.reader(point.getHistory());
+        RestorePlan plan = RestorePlan.of(blocks, point, arguments, image);
+        if (plan.topics().isEmpty())
+            outcome.addDefects(List.of("The restore point " + PointName.of(point)
+                    + " has no topics. 'tidemark backup list' shows the others; choose one with --point or --history."));
+        outcome.addDefects(plan.ignoredOptions(arguments));
+        outcome.addEarlierGaps(plan, image);
+        plan = outcome.withoutLostTopics(plan);
+        if (arguments.hasUntilMs() && !plan.unfinished().isEmpty())
+            plan = limitInTime(plan, blocks, source.before(point));
+        return applyRetention(plan, blocks);
+    }
+
+    private RestorePlan limitInTime(RestorePlan plan, BlockReader blocks, Optional<RestorePoint> earlier)
+            throws IOException {
+        job.enter("Searching the records for the time", 0);
+        TimeCut cut = new TimeCut(
+                new LogScan(new IntactBlocks(blocks), context.newDownloads(job), arguments.getSkipDamaged(), job),
+                arguments.getUntilMs());
+        RestorePlan limited = cut.apply(plan,
+                earlier.isPresent() ? Optional.of(new SavedRanges(blocks, earlier.get())) : Optional.empty());
+        cut.warnings(limited).forEach(outcome::warn);
+        return limited;
+    }
+
+    /** A topic whose records would expire is refused, and does not hold up the others. */
+    private RestorePlan applyRetention(RestorePlan plan, BlockReader blocks) throws IOException {
+        long nowMs = context.clock().wallMs();
+        RetentionForecast forecast = new RetentionForecast(plan, blocks, nowMs);
+        if (arguments.getKeepExpiring()) {
+            if (!forecast.losingAny().isEmpty())
+                outcome.warn("The records of " + RestorePlan.namesOf(forecast.losingAny())
+                        + " are kept with retention.ms=-1. Set a retention again with 'tidemark configs set'.");
+            return plan.keeping(forecast.losingAny());
+        }
+        List<PlannedTopic> refused = arguments.getAllowExpiry() ? List.of() : forecast.losingMost();
+        if (refused.isEmpty()) {
+            forecast.warning().ifPresent(outcome::warn);
+            return plan;
+        }
+        if (refused.size() == plan.topics().size())
+            throw new IOException(RetentionForecast.refusal(refused));
+        return applyRetention(outcome.leaveOut(plan, refused, RetentionForecast.refusal(refused)
+                + " They are left out: repeat the command with one of these options and --point "
+                + PointName.of(plan.point()) + "."), blocks);
+    }
+}

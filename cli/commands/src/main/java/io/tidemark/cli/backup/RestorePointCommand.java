@@ -111,9 +111,11 @@ final class RestorePointCommand extends BackupJobCommand {
         if (client.status().hasRestores())
             return;
         if (pattern != null || until != null || skipDamaged || keepExpiring)
-            throw new CommandException("The brokers are of a release without --topics, --until, --skip-damaged "
-                    + "and --keep-expiring; upgrade them");
-        err().println("The brokers are of a release that does not check whether the restore fits on their disks.");
+            throw new CommandException(
+                    "The brokers are of a release without --topics, --until, --skip-damaged "
+                            + "and --keep-expiring; upgrade them");
+        err().println(
+                "The brokers are of a release that does not check whether the restore fits on their disks.");
     }
 
     @Override
@@ -151,10 +153,12 @@ final class RestorePointCommand extends BackupJobCommand {
                 && (each.getShortfall() == Shortfall.SHORTFALL_NONE || each.getShortfall() == Shortfall.GAPS))
                 .count();
         String done = (dryRun ? "Would restore " : "Restored ") + ConsoleText.count(count, "topic")
-                + (until instanceof Position.AtTime(long timeMs) ? " up to " + Instant.ofEpochMilli(timeMs) : "")
+                + (until instanceof Position.AtTime(long timeMs) ? " up to " + Instant.ofEpochMilli(timeMs)
+                        : "")
                 + " from point " + nameAndTime(result.getPoints(0));
         if (!topics.isEmpty() && topics.stream().allMatch(RestoredTopicSummary::getWasFinished))
-            return done + ": an earlier run has finished this restore, and what clients have changed since then stays";
+            return done
+                    + ": an earlier run has finished this restore, and what clients have changed since then stays";
         return result.getDefectsCount() > 0 ? done + "; the restore is not complete" : done;
     }
 }

@@ -22,7 +22,8 @@ final class TransferRate {
     /** Returns what follows the sizes in a line of progress; empty until the rate is known. */
     String suffix(JobProgress progress, long nowMs) {
         long done = progress.getDoneBytes();
-        if (!phase.equals(progress.getPhase()) || (!samples.isEmpty() && done < samples.getLast().doneBytes()))
+        if (!phase.equals(progress.getPhase())
+                || (!samples.isEmpty() && done < samples.getLast().doneBytes()))
             samples.clear();
         phase = progress.getPhase();
         // The first bytes include those of an earlier run, which took no time.
@@ -37,7 +38,8 @@ final class TransferRate {
         double bytesPerMs = (double) (done - first.doneBytes()) / (nowMs - first.atMs());
         String rate = ", " + DataSize.format(Math.round(bytesPerMs * MS_PER_SECOND)) + "/s";
         long left = progress.getTotalBytes() - done;
-        return left > 0 && bytesPerMs > 0 ? rate + ", " + Wording.duration(Math.round(left / bytesPerMs)) + " left"
+        return left > 0 && bytesPerMs > 0
+                ? rate + ", " + Wording.duration(Math.round(left / bytesPerMs)) + " left"
                 : rate;
     }
 }

@@ -7,7 +7,8 @@ public final class ArchivedObjectException extends IOException {
     private static final long serialVersionUID = 1;
 
     public ArchivedObjectException(String name) {
-        super("The object " + name + " is archived: retrieve it from its storage class, such as Glacier, and remove the "
+        super("The object " + name
+                + " is archived: retrieve it from its storage class, such as Glacier, and remove the "
                 + "bucket's lifecycle rule that archives objects.");
     }
 }

@@ -21,7 +21,8 @@ final class StepProgress {
         if (response.hasProgress())
             byBroker.put(broker, response.getProgress());
         else
-            byBroker.computeIfPresent(broker, (_, last) -> last.toBuilder().setDoneBytes(sizeOf(last)).build());
+            byBroker.computeIfPresent(broker,
+                    (_, last) -> last.toBuilder().setDoneBytes(sizeOf(last)).build());
         job.advanceTo(byBroker.values().stream().mapToLong(JobProgress::getDoneBytes).sum());
         if (!isSizeKnown && byBroker.values().stream().anyMatch(each -> each.getTotalBytes() > 0))
             job.expect(byBroker.values().stream().mapToLong(StepProgress::sizeOf).sum());

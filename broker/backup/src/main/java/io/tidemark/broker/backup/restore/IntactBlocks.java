@@ -27,7 +27,8 @@ record IntactBlocks(BlockReader blocks) {
             BlockingSink<T> sink) throws IOException {
         Set<String> damage = new LinkedHashSet<>();
         for (BlockAddress address : addresses) {
-            BlockContent<List<T>> read = BlockContent.of(() -> blocks.readAll(kind, List.of(address), parser));
+            BlockContent<List<T>> read = BlockContent
+                    .of(() -> blocks.readAll(kind, List.of(address), parser));
             read.damage().ifPresent(damage::add);
             for (T each : read.value().orElse(List.of()))
                 sink.accept(each);
@@ -46,7 +47,7 @@ record IntactBlocks(BlockReader blocks) {
 
         void accept(LogExtent extent, ByteBuffer batches) throws IOException;
 
-        /** @param extent may be a page */
+        /** Handles an extent or a page that cannot be read. */
         void lose(LogExtent extent, String cause) throws IOException;
     }
 

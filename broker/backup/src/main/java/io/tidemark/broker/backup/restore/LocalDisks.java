@@ -27,7 +27,7 @@ public final class LocalDisks {
     private final BrokerContext broker;
     private final Executor thread;
 
-    /** @param thread may block */
+    /** The thread may block. */
     public LocalDisks(BrokerContext broker, Executor thread) {
         this.broker = broker;
         this.thread = thread;
@@ -48,9 +48,11 @@ public final class LocalDisks {
     private List<DiskReport.Replica> restoredReplicas(ShardReplicas shard) {
         MirrorsImage mirrors = broker.images().get().mirrors();
         return shard.partitions().stream()
-                .filter(each -> mirrors.isBeingRestored(each.id().topicId()) && !each.departure().hasDeparted())
+                .filter(each -> mirrors.isBeingRestored(each.id().topicId())
+                        && !each.departure().hasDeparted())
                 .map(each -> DiskReport.Replica.newBuilder().setTopic(each.id().topic())
-                        .setPartition(each.id().partition()).setBytes(each.log().sizeInBytes()).build())
+                        .setPartition(each.id().partition()).setBytes(each.log().sizeInBytes())
+                        .setEndOffset(each.log().logEndOffset()).build())
                 .toList();
     }
 
@@ -59,7 +61,8 @@ public final class LocalDisks {
             thread.execute(() -> {
                 try {
                     respond.accept(
-                            BackupResponse.newBuilder().setStepResult(describe(replicas).toByteString()).build());
+                            BackupResponse.newBuilder().setStepResult(describe(replicas).toByteString())
+                                    .build());
                 } catch (IOException e) {
                     respond.accept(JobQueue.failure(e));
                 }
@@ -80,10 +83,12 @@ public final class LocalDisks {
             report.addDirectoriesBuilder().setPath(each.path().toString())
                     .setVolume(volume.isEmpty() ? broker.config().nodeId() + ":" + each.path() : volume)
                     .setFreeBytes(space.freeBytes())
-                    .setFloorBytes(space.purgeLevelBytes() + Math.max(MIN_MARGIN_BYTES, space.reserveBytes() / 2))
+                    .setFloorBytes(
+                            space.purgeLevelBytes() + Math.max(MIN_MARGIN_BYTES, space.reserveBytes() / 2))
                     .setLogCount(each.logCount()).setCordoned(store.isCordoned(each.path()))
                     .addAllReplicas(replicas.stream().filter(replica -> each.equals(
-                            store.directoryOf(new TopicPartition(replica.getTopic(), replica.getPartition()))))
+                            store.directoryOf(
+                                    new TopicPartition(replica.getTopic(), replica.getPartition()))))
                             .toList());
         }
         return report.build();

@@ -25,7 +25,8 @@ final class LogGaps {
         LOG.warn("Failed to read records for a restore: {}", describe(gap));
         topics.add(gap.getTopic());
         LogGap last = named.isEmpty() ? null : named.getLast();
-        if (last != null && last.getTopic().equals(gap.getTopic()) && last.getPartition() == gap.getPartition()
+        if (last != null && last.getTopic().equals(gap.getTopic())
+                && last.getPartition() == gap.getPartition()
                 && last.getEndOffset() >= gap.getBaseOffset() && gap.getAbortedCount() == 0)
             named.set(named.size() - 1, last.toBuilder().setEndOffset(gap.getEndOffset())
                     .setObjectCount(last.getObjectCount() + gap.getObjectCount()).build());

@@ -12,7 +12,8 @@ import org.apache.kafka.common.Uuid;
 record LogLimits(Map<PartitionId, LogLimit> byPartition) {
     static LogLimits of(List<LogLimit> limits) {
         return new LogLimits(limits.stream().collect(Collectors.toUnmodifiableMap(
-                each -> new PartitionId(Uuid.fromString(each.getTopicId()), each.getPartition()), each -> each)));
+                each -> new PartitionId(Uuid.fromString(each.getTopicId()), each.getPartition()),
+                each -> each)));
     }
 
     /** Returns a log's limit, which is its saved end if it has no other. */

@@ -70,21 +70,25 @@ final class OffsetLoader {
         IntPredicate isLed = number -> own.partitions().get(number).leader() == context.brokerId();
         IntactBlocks blocks = new IntactBlocks(context.reader(point.getHistory()));
         Map<PartitionId, Long> ends = ends(blocks, point, LogLimits.of(step.getLimitsList()));
-        Set<String> damage = blocks.forEach(BlockKind.OFFSETS, point.getOffsetsList(), SavedOffsets.parser(), saved -> {
-            TopicImage topic = targets.get(saved.getTopicId());
-            if (topic != null
-                    && isLed.test(CoordinatorRuntime.partitionOf(saved.getGroup(), own.partitions().size())))
-                commit(clamped(saved, ends), topic);
-        });
+        Set<String> damage = blocks.forEach(BlockKind.OFFSETS, point.getOffsetsList(), SavedOffsets.parser(),
+                saved -> {
+                    TopicImage topic = targets.get(saved.getTopicId());
+                    if (topic != null
+                            && isLed.test(CoordinatorRuntime.partitionOf(saved.getGroup(),
+                                    own.partitions().size())))
+                        commit(clamped(saved, ends), topic);
+                });
         awaitAllBut(0);
         if (!damage.isEmpty() && step.getOnDamage() != RestoreStep.OnDamage.SKIP)
             throw new DamagedObjectException(damage.iterator().next()
                     + " It has offsets of groups. To restore the topics without these, use --skip-damaged.");
         return StepResult.newBuilder().addAllSkippedBlocks(damage)
                 .addAllPartitions(IntStream.range(0, own.partitions().size()).filter(isLed)
-                .mapToObj(number -> LeaderReports.of(new TopicIdPartition(own.id(), number, own.name()),
-                        own.partitions().get(number).leaderEpoch()))
-                .toList()).build();
+                        .mapToObj(
+                                number -> LeaderReports.of(new TopicIdPartition(own.id(), number, own.name()),
+                                        own.partitions().get(number).leaderEpoch()))
+                        .toList())
+                .build();
     }
 
     private static Map<PartitionId, Long> ends(IntactBlocks blocks, RestorePoint point, LogLimits limits)

@@ -69,12 +69,14 @@ record PlannedTopic(RestoreTarget target, Map<String, String> defaults, List<Sav
     /** Returns a negative number if its records do not expire. */
     long retentionMs() {
         return config(TopicKeys.CLEANUP_POLICY).contains("delete")
-                && TopicKeys.RETENTION_MS.parse(config(TopicKeys.RETENTION_MS)) instanceof Parsed.Good<Long> parsed
-                        ? parsed.value() : -1;
+                && TopicKeys.RETENTION_MS
+                        .parse(config(TopicKeys.RETENTION_MS)) instanceof Parsed.Good<Long> parsed
+                                ? parsed.value() : -1;
     }
 
     RestoredTopicSummary.Builder summary() {
-        return RestoredTopicSummary.newBuilder().setTopic(name()).setPartitionCount(target.getPartitionCount())
+        return RestoredTopicSummary.newBuilder().setTopic(name())
+                .setPartitionCount(target.getPartitionCount())
                 .setReplicationFactor(target.getReplicationFactor()).setBytes(bytes())
                 .setWasFinished(wasFinished);
     }

@@ -30,7 +30,8 @@ final class RecordLoader implements IntactBlocks.ExtentSink {
     private final long resumedOffset;
     private boolean isStopped;
 
-    RecordLoader(RestoredLog log, LogLimit limit, RestoreStep.OnDamage onDamage, LogGaps gaps, BackupJob job) {
+    RecordLoader(RestoredLog log, LogLimit limit, RestoreStep.OnDamage onDamage, LogGaps gaps,
+            BackupJob job) {
         this.log = log;
         this.limit = limit;
         this.onDamage = onDamage;

@@ -31,7 +31,7 @@ public final class RestoreCoordinator {
     private final BrokerSteps measurements;
     private volatile Set<String> runningTopics = Set.of();
 
-    /** @param measurements asks the brokers for their disks */
+    /** The brokers are asked for their disks through {@code measurements}. */
     public RestoreCoordinator(BackupContext context, BrokerSteps steps, BrokerSteps measurements) {
         this.context = context;
         this.steps = steps;
@@ -49,10 +49,12 @@ public final class RestoreCoordinator {
         checkBrokers(plan, arguments, outcome);
         if (arguments.getDryRun())
             return outcome.toResponse(plan);
-        runningTopics = plan.unfinished().stream().map(PlannedTopic::name).collect(Collectors.toUnmodifiableSet());
+        runningTopics = plan.unfinished().stream().map(PlannedTopic::name)
+                .collect(Collectors.toUnmodifiableSet());
         try {
             new RestoreRun(context, steps, arguments, outcome, job).run(plan, settings,
-                    () -> new SpaceForecast(plan.unfinished(), context.image(), measurements.measureDisks(true))
+                    () -> new SpaceForecast(plan.unfinished(), context.image(),
+                            measurements.measureDisks(true))
                             .requireRoom(SpaceGuard.STOPPED));
         } finally {
             runningTopics = Set.of();
@@ -60,7 +62,8 @@ public final class RestoreCoordinator {
         return outcome.toResponse(plan);
     }
 
-    private List<MetadataRecord> readSettings(RestorePlan plan, RestoreArguments arguments, ClusterImage image,
+    private List<MetadataRecord> readSettings(RestorePlan plan, RestoreArguments arguments,
+            ClusterImage image,
             RestoreOutcome outcome) throws IOException {
         if (!new TopicChoice(arguments).isCluster())
             return List.of();
@@ -107,7 +110,8 @@ public final class RestoreCoordinator {
         Set<String> running = runningTopics;
         UnfinishedRestores.Builder restores = UnfinishedRestores.newBuilder();
         for (MirroredTopicChanged each : image.mirrors().beingRestored()) {
-            String name = Objects.requireNonNull(image.topics().topic(UuidValues.toUuid(each.getTopicId()))).name();
+            String name = Objects.requireNonNull(image.topics().topic(UuidValues.toUuid(each.getTopicId())))
+                    .name();
             boolean isRunning = running.contains(name);
             if (isRunning)
                 restores.setRunningTotal(restores.getRunningTotal() + 1);

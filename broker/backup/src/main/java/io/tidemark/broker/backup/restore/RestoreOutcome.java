@@ -53,38 +53,45 @@ final class RestoreOutcome {
                 lost.add(topic);
             } else if (!numbers.isEmpty()) {
                 shortfalls.put(topic.name(), Shortfall.GAPS);
-                defects.add(numbers.stream().map(each -> topic.name() + "-" + each).collect(Collectors.joining(", "))
+                defects.add(numbers.stream().map(each -> topic.name() + "-" + each)
+                        .collect(Collectors.joining(", "))
                         + (numbers.size() == 1 ? " lacks" : " lack") + " all offsets. " + plan.lossCause());
             }
         }
         return lost.isEmpty() ? plan
-                : leaveOut(plan, lost, "All offsets of " + RestorePlan.namesOf(lost) + " are lost. " + plan.lossCause());
+                : leaveOut(plan, lost,
+                        "All offsets of " + RestorePlan.namesOf(lost) + " are lost. " + plan.lossCause());
     }
 
     /** Notes the topics that an earlier run has finished with gaps, so that no repetition confirms them as whole. */
     void addEarlierGaps(RestorePlan plan, ClusterImage image) {
         List<PlannedTopic> incomplete = plan.topics().stream().filter(PlannedTopic::wasFinished)
                 .filter(each -> Objects.requireNonNull(image.mirrors()
-                        .topic(Objects.requireNonNull(image.topics().topic(each.name())).id())).getRestoredWithGaps())
+                        .topic(Objects.requireNonNull(image.topics().topic(each.name())).id()))
+                        .getRestoredWithGaps())
                 .toList();
         incomplete.forEach(each -> shortfalls.put(each.name(), Shortfall.GAPS));
         if (!incomplete.isEmpty())
             defects.add("An earlier run has restored " + RestorePlan.namesOf(incomplete)
-                    + " with gaps. 'tidemark backup verify --point " + PointName.of(plan.point()) + "' names them.");
+                    + " with gaps. 'tidemark backup verify --point " + PointName.of(plan.point())
+                    + "' names them.");
     }
 
     /** Takes the result of loading the records, and returns the topics that can be finished. */
     List<PlannedTopic> addGaps(RestorePlan plan, StepResult loaded, boolean areSkipped) {
         Set<String> damaged = Set.copyOf(loaded.getDamagedTopicsList());
         damaged.forEach(each -> shortfalls.put(each, areSkipped ? Shortfall.GAPS : Shortfall.UNFINISHED));
-        loaded.getGapsList().stream().sorted(Comparator.comparing(LogGap::getTopic).thenComparingInt(LogGap::getPartition))
+        loaded.getGapsList().stream()
+                .sorted(Comparator.comparing(LogGap::getTopic).thenComparingInt(LogGap::getPartition))
                 .limit(LogGaps.MAX_NAMED).map(LogGaps::describe).forEach(defects::add);
         if (loaded.getGapsCount() >= LogGaps.MAX_NAMED)
             warn("Only " + LogGaps.MAX_NAMED + " gaps are shown. The brokers' logs name all.");
         if (areSkipped || damaged.isEmpty())
             return plan.unfinished();
-        List<PlannedTopic> stopped = plan.unfinished().stream().filter(each -> damaged.contains(each.name())).toList();
-        defects.add("The restore of " + RestorePlan.namesOf(stopped) + " is unfinished, so clients cannot write there. "
+        List<PlannedTopic> stopped = plan.unfinished().stream().filter(each -> damaged.contains(each.name()))
+                .toList();
+        defects.add("The restore of " + RestorePlan.namesOf(stopped)
+                + " is unfinished, so clients cannot write there. "
                 + "Put the objects back and repeat the command, or add --skip-damaged to restore the rest.");
         return plan.without(stopped).unfinished();
     }
@@ -95,10 +102,13 @@ final class RestoreOutcome {
 
     BackupResponse toResponse(RestorePlan plan) {
         BackupResponse.Builder response = BackupResponse.newBuilder()
-                .addPoints(PointCatalog.summaryOf(plan.point())).addAllDefects(defects).addAllWarnings(warnings);
-        Stream.concat(plan.topics().stream(), leftOut.stream()).sorted(Comparator.comparing(PlannedTopic::name))
+                .addPoints(PointCatalog.summaryOf(plan.point())).addAllDefects(defects)
+                .addAllWarnings(warnings);
+        Stream.concat(plan.topics().stream(), leftOut.stream())
+                .sorted(Comparator.comparing(PlannedTopic::name))
                 .forEach(each -> response.addTopics(
-                        each.summary().setShortfall(shortfalls.getOrDefault(each.name(), Shortfall.SHORTFALL_NONE))));
+                        each.summary().setShortfall(
+                                shortfalls.getOrDefault(each.name(), Shortfall.SHORTFALL_NONE))));
         return response.build();
     }
 }

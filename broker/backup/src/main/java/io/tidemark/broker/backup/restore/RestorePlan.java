@@ -65,7 +65,8 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
             if (arguments.hasUntilMs())
                 state.setRestoredUntilMs(arguments.getUntilMs());
             RestoreTarget target = target(each, choice, arguments, image).setState(state).build();
-            topics.add(new PlannedTopic(target, each.getDefaultsMap(), partitions, wasFinished(target, image)));
+            topics.add(
+                    new PlannedTopic(target, each.getDefaultsMap(), partitions, wasFinished(target, image)));
         }
         return new RestorePlan(point, topics, topics.stream().flatMap(RestorePlan::lostLogs).toList(),
                 ranges.cause());
@@ -136,12 +137,14 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
         return new IOException(state != null && image.mirrors().isBeingRestored(existing.id())
                 ? "The topic " + existing.name() + " is partly restored. Continue with --point "
                         + state.getRestorePoint()
-                        + (state.hasRestoredUntilMs() ? " --until " + Instant.ofEpochMilli(state.getRestoredUntilMs()) : "")
+                        + (state.hasRestoredUntilMs()
+                                ? " --until " + Instant.ofEpochMilli(state.getRestoredUntilMs()) : "")
                         + ", or delete it."
                 : "The topic " + existing.name() + " exists. " + remedy);
     }
 
-    private static RestoreTarget.Builder target(SavedTopic saved, TopicChoice choice, RestoreArguments arguments,
+    private static RestoreTarget.Builder target(SavedTopic saved, TopicChoice choice,
+            RestoreArguments arguments,
             ClusterImage image)
             throws IOException {
         RestoreTarget.Builder target = RestoreTarget.newBuilder()
@@ -180,7 +183,8 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
     /** Returns the time whose state the topics get. */
     long timeMs() {
         return topics.stream().map(each -> each.target().getState())
-                .filter(MirroredTopicChanged::hasRestoredUntilMs).map(MirroredTopicChanged::getRestoredUntilMs)
+                .filter(MirroredTopicChanged::hasRestoredUntilMs)
+                .map(MirroredTopicChanged::getRestoredUntilMs)
                 .findFirst().orElse(point.getTimeMs());
     }
 
@@ -194,7 +198,8 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
     RestorePlan keeping(List<PlannedTopic> some) {
         Set<String> names = some.stream().map(PlannedTopic::name).collect(Collectors.toSet());
         return new RestorePlan(point,
-                topics.stream().map(each -> names.contains(each.name()) ? each.withoutExpiry() : each).toList(),
+                topics.stream().map(each -> names.contains(each.name()) ? each.withoutExpiry() : each)
+                        .toList(),
                 limits, lossCause);
     }
 
@@ -231,7 +236,10 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
     }
 
     static String namesOf(List<PlannedTopic> topics) {
-        List<String> names = topics.stream().map(PlannedTopic::name).toList();
+        return listOf(topics.stream().map(PlannedTopic::name).toList());
+    }
+
+    static String listOf(List<String> names) {
         return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED_TOPICS)))
                 + (names.size() > MAX_NAMED_TOPICS ? " and other topics" : "");
     }

@@ -2,17 +2,24 @@ package io.tidemark.broker.backup.restore;
 
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.store.BlockKind;
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Makes the plan of a restore, and checks all that can be checked before anything changes. */
-record RestorePlanner(BackupContext context, RestoreArguments arguments, RestoreOutcome outcome, BackupJob job) {
+record RestorePlanner(BackupContext context, RestoreArguments arguments, RestoreOutcome outcome,
+        BackupJob job) {
     RestorePlan plan(ClusterImage image) throws IOException {
         RestoreSource source = new RestoreSource(context.catalog(), image, arguments);
         RestorePoint point = source.point();
@@ -24,16 +31,45 @@ record RestorePlanner(BackupContext context, RestoreArguments arguments, Restore
         outcome.addDefects(plan.ignoredOptions(arguments));
         outcome.addEarlierGaps(plan, image);
         plan = outcome.withoutLostTopics(plan);
-        if (arguments.hasUntilMs() && !plan.unfinished().isEmpty())
-            plan = limitInTime(plan, blocks, source.before(point));
+        if (arguments.hasUntilMs()) {
+            Optional<RestorePoint> earlier = source.before(point);
+            if (earlier.isPresent())
+                plan = withoutDeletedTopics(plan, blocks, earlier.get());
+            if (!plan.unfinished().isEmpty())
+                plan = limitInTime(plan, blocks, earlier);
+        }
         return applyRetention(plan, blocks);
+    }
+
+    /** The point lacks a topic that was deleted after the previous one, or has a new topic with its name. */
+    private RestorePlan withoutDeletedTopics(RestorePlan plan, BlockReader blocks, RestorePoint earlier)
+            throws IOException {
+        TopicChoice choice = new TopicChoice(arguments);
+        Set<String> kept = blocks.topicsOf(plan.point()).stream().map(SavedTopic::getId)
+                .collect(Collectors.toSet());
+        List<String> deleted = new ArrayList<>();
+        Set<String> namesHere = new HashSet<>();
+        new IntactBlocks(blocks).forEach(BlockKind.TOPICS, earlier.getTopicsList(), SavedTopic.parser(),
+                each -> {
+                    if (choice.takes(each.getName()) && !kept.contains(each.getId())) {
+                        deleted.add(each.getName());
+                        namesHere.add(choice.nameHere(each.getName()));
+                    }
+                });
+        return deleted.isEmpty() ? plan
+                : outcome.leaveOut(plan,
+                        plan.topics().stream().filter(each -> namesHere.contains(each.name())).toList(),
+                        "--until leaves out the topics that were deleted between the two points: "
+                                + RestorePlan.listOf(deleted) + ". Restore them with --point "
+                                + PointName.of(earlier) + " instead.");
     }
 
     private RestorePlan limitInTime(RestorePlan plan, BlockReader blocks, Optional<RestorePoint> earlier)
             throws IOException {
         job.enter("Searching the records for the time", 0);
         TimeCut cut = new TimeCut(
-                new LogScan(new IntactBlocks(blocks), context.newDownloads(job), arguments.getSkipDamaged(), job),
+                new LogScan(new IntactBlocks(blocks), context.newDownloads(job), arguments.getSkipDamaged(),
+                        job),
                 arguments.getUntilMs());
         RestorePlan limited = cut.apply(plan,
                 earlier.isPresent() ? Optional.of(new SavedRanges(blocks, earlier.get())) : Optional.empty());

@@ -146,7 +146,8 @@ final class RestoreRun {
     }
 
     /** Returns the targets with the leader epochs in which their logs are complete. */
-    private List<RestoreTarget> requireLoaded(List<PlannedTopic> topics, StepResult loaded) throws IOException {
+    private List<RestoreTarget> requireLoaded(List<PlannedTopic> topics, StepResult loaded)
+            throws IOException {
         ClusterImage image = context.image();
         List<TopicImage> unpromoted = new ArrayList<>();
         List<RestoreTarget> targets = new ArrayList<>();
@@ -189,7 +190,8 @@ final class RestoreRun {
         outcome.addDefects(context.change(job, change));
     }
 
-    private BackupRequest.Builder request(RestorePlan plan, List<PlannedTopic> topics, RestoreStep.Phase phase) {
+    private BackupRequest.Builder request(RestorePlan plan, List<PlannedTopic> topics,
+            RestoreStep.Phase phase) {
         RestoreStep step = RestoreStep.newBuilder().setPhase(phase)
                 .setPoint(PointName.of(plan.point()).toString())
                 .setTopic(excludesOlderBrokers(arguments) ? NO_TOPIC

@@ -33,9 +33,10 @@ record RestoreSource(PointCatalog catalog, ClusterImage image, RestoreArguments 
         else
             point = arguments.hasUntilMs() ? firstFrom(selection) : selection.toVerify(selector);
         if (arguments.hasUntilMs() && point.getTimeMs() < arguments.getUntilMs())
-            throw new IOException("--until needs a restore point after %s, but %s is of %s: run 'tidemark backup create', or use --at."
-                    .formatted(Instant.ofEpochMilli(arguments.getUntilMs()), PointName.of(point),
-                            Instant.ofEpochMilli(point.getTimeMs())));
+            throw new IOException(
+                    "--until needs a restore point after %s, but %s is of %s: run 'tidemark backup create', or use --at."
+                            .formatted(Instant.ofEpochMilli(arguments.getUntilMs()), PointName.of(point),
+                                    Instant.ofEpochMilli(point.getTimeMs())));
         return point;
     }
 

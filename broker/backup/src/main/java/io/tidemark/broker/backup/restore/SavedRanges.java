@@ -51,7 +51,8 @@ final class SavedRanges {
     /** Returns why logs are lost, if any are. */
     String cause() {
         return damage.stream().findFirst()
-                .map(each -> each + " It lists the objects of partitions; another point has a list of its own.")
+                .map(each -> each
+                        + " It lists the objects of partitions; another point has a list of its own.")
                 .orElse("");
     }
 }

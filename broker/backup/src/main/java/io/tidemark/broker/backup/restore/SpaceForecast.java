@@ -77,8 +77,12 @@ final class SpaceForecast {
         long bytes = 0;
         for (DiskReport.Replica each : directory.getReplicasList()) {
             PlannedTopic topic = topics.get(each.getTopic());
-            if (topic != null && each.getPartition() < topic.partitions().size())
-                bytes += Math.max(0, topic.partitions().get(each.getPartition()).bytes() - each.getBytes());
+            if (topic == null || each.getPartition() >= topic.partitions().size())
+                continue;
+            // Gaps and compaction leave a complete replica smaller than its saved log.
+            SavedRange range = topic.partitions().get(each.getPartition());
+            if (each.getEndOffset() < range.endOffset())
+                bytes += Math.max(0, range.bytes() - each.getBytes());
         }
         return bytes;
     }
@@ -96,7 +100,8 @@ final class SpaceForecast {
             long share = each.bytes() * copies / brokers.size();
             long count = (long) each.partitions().size() * copies;
             evenBytes += share;
-            excessBytes = Math.max(excessBytes, largest(List.of(each), Math.ceilDiv(count, brokers.size())) - share);
+            excessBytes = Math.max(excessBytes,
+                    largest(List.of(each), Math.ceilDiv(count, brokers.size())) - share);
             replicas += count;
         }
         for (int broker : brokers)
@@ -117,7 +122,8 @@ final class SpaceForecast {
         for (DiskReport.Directory each : open) {
             Long count = byVolume.remove(each.getVolume());
             if (count != null && count > 0)
-                add(broker, each, Math.max(largest(topics, 1), Math.round((double) bytes * count / replicas)));
+                add(broker, each,
+                        Math.max(largest(topics, 1), Math.round((double) bytes * count / replicas)));
         }
     }
 

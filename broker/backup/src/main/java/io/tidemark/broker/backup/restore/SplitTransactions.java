@@ -123,14 +123,16 @@ final class SplitTransactions {
                 abort.accept(key.producerId(), commits.firstLater);
             earlier.computeIfAbsent(key.producerId(), _ -> new ArrayList<>()).addAll(commits.earlier);
         });
-        earlier.forEach((producer, markers) -> siblings(Objects.requireNonNull(firstExcluded.get(producer)), markers)
-                .forEach(each -> abort.accept(producer, each)));
+        earlier.forEach(
+                (producer, markers) -> siblings(Objects.requireNonNull(firstExcluded.get(producer)), markers)
+                        .forEach(each -> abort.accept(producer, each)));
         return aborts;
     }
 
     /** Returns those of a producer's last earlier commits that belong to the excluded one. */
     private List<CommitMarker> siblings(CommitMarker excluded, List<CommitMarker> earlier) {
-        if (earlier.isEmpty() || excluded.hasOwnEpoch() || earlier.stream().anyMatch(CommitMarker::hasOwnEpoch))
+        if (earlier.isEmpty() || excluded.hasOwnEpoch()
+                || earlier.stream().anyMatch(CommitMarker::hasOwnEpoch))
             return earlier;
         List<CommitMarker> newestFirst = earlier.stream()
                 .sorted(ORDER.reversed().thenComparing(each -> each.partition().equals(excluded.partition())))

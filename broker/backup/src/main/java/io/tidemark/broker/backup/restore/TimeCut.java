@@ -99,9 +99,10 @@ final class TimeCut {
             scan.downloads().drain();
         }
         if (cuts.values().stream().allMatch(each -> each.endOffset == each.log.getStartOffset()))
-            throw new IOException("The restore point %s has no record of %s that is as old as %s: check the time, or use --at."
-                    .formatted(PointName.of(plan.point()), RestorePlan.namesOf(plan.topics()),
-                            Instant.ofEpochMilli(untilMs)));
+            throw new IOException(
+                    "The restore point %s has no record of %s that is as old as %s: check the time, or use --at."
+                            .formatted(PointName.of(plan.point()), RestorePlan.namesOf(plan.topics()),
+                                    Instant.ofEpochMilli(untilMs)));
         return new RestorePlan(plan.point(), plan.topics().stream().map(this::limited).toList(),
                 Stream.concat(plan.limits().stream(), limits()).toList(), plan.lossCause());
     }
@@ -153,7 +154,8 @@ final class TimeCut {
         if (!compacted.isEmpty())
             warnings.add("Compaction may have removed values of " + RestorePlan.namesOf(compacted)
                     + " that were replaced between that time and the point. With --at, no key is missing.");
-        List<PlannedTopic> trimmed = plan.topics().stream().filter(each -> trimmedTopics.contains(each.savedId()))
+        List<PlannedTopic> trimmed = plan.topics().stream()
+                .filter(each -> trimmedTopics.contains(each.savedId()))
                 .toList();
         if (!trimmed.isEmpty())
             warnings.add("The oldest records of " + RestorePlan.namesOf(trimmed)

@@ -31,11 +31,13 @@ final class TopicChoice {
             throw new IOException(
                     "With --topics, --as needs one * that stands for each topic's name, as in '*-restored'.");
         try {
-            pattern = arguments.hasTopicPattern() ? Optional.of(ClientPattern.compile(arguments.getTopicPattern()))
+            pattern = arguments.hasTopicPattern()
+                    ? Optional.of(ClientPattern.compile(arguments.getTopicPattern()))
                     : Optional.empty();
         } catch (PatternSyntaxException e) {
             throw new IOException(
-                    "--topics needs a regular expression such as 'orders.*|payments' (" + e.getDescription() + ").");
+                    "--topics needs a regular expression such as 'orders.*|payments' (" + e.getDescription()
+                            + ").");
         }
     }
 
@@ -57,7 +59,8 @@ final class TopicChoice {
                     + (arguments.hasTopic() ? arguments.getTopic() + ": check the name"
                             : "whose whole name matches '" + arguments.getTopicPattern()
                                     + "': check the regular expression")
-                    + (arguments.hasUntilMs() ? ". If the topic was deleted before this point, use --at instead of --until."
+                    + (arguments.hasUntilMs()
+                            ? ". If the topic was deleted before this point, use --at instead of --until."
                             : ", or choose another point."));
         return chosen;
     }

@@ -46,12 +46,14 @@ final class CheckedLog implements RestoredLog {
     @Override
     public LogTail tail() {
         return new LogTail(epoch, open.entrySet().stream()
-                .map(each -> new UnendedTransaction(each.getKey(), (short) 0, each.getValue().getFirst())).toList());
+                .map(each -> new UnendedTransaction(each.getKey(), (short) 0, each.getValue().getFirst()))
+                .toList());
     }
 
     @Override
     public void append(ByteBuffer batches) {
-        assertThat(FollowerChecks.check(batches, batches.limit(), new RecordBatch(), nextOffset, epoch)).isNull();
+        assertThat(FollowerChecks.check(batches, batches.limit(), new RecordBatch(), nextOffset, epoch))
+                .isNull();
         for (var batch : MemoryRecords.readableRecords(batches).batches()) {
             for (var record : batch) {
                 if (batch.isControlBatch())

@@ -73,7 +73,8 @@ final class HandmadePoint {
 
         private SimpleRecord[] records(long... timesMs) {
             return IntStream.range(0, timesMs.length).mapToObj(
-                    i -> new SimpleRecord(timesMs[i], Long.toString(nextOffset + i).getBytes(StandardCharsets.UTF_8)))
+                    i -> new SimpleRecord(timesMs[i],
+                            Long.toString(nextOffset + i).getBytes(StandardCharsets.UTF_8)))
                     .toArray(SimpleRecord[]::new);
         }
 
@@ -85,7 +86,8 @@ final class HandmadePoint {
 
         HandmadeLog seal() throws IOException {
             BlockAddress block = writer.seal(BlockKind.BATCHES, List.copyOf(batches));
-            saved.setEndOffset(nextOffset).addExtentsBuilder().setBaseOffset(sealedEnd).setEndOffset(nextOffset)
+            saved.setEndOffset(nextOffset).addExtentsBuilder().setBaseOffset(sealedEnd)
+                    .setEndOffset(nextOffset)
                     .setBytes(block.getLength()).setLayout(LogExtent.Layout.SEALED).setBlock(block);
             sealedEnd = nextOffset;
             batches.clear();
@@ -113,7 +115,9 @@ final class HandmadePoint {
     private final List<HandmadeLog> logs = new ArrayList<>();
     final BlockReader blocks = new BlockReader(store, HISTORY);
     final BackupJob job = new BackupJob(new SimulatedClock());
-    final LogGaps gaps = new LogGaps();
+
+    /** Those of the last load. */
+    LogGaps gaps = new LogGaps();
 
     static TransferWindow window() {
         return new TransferWindow(Runnable::run, 1_000);
@@ -148,6 +152,7 @@ final class HandmadePoint {
         build();
         SavedLog saved = logs.get(log.partition().partition()).saved.build();
         LogLimit limit = LogLimits.of(limits).limitOf(saved);
+        gaps = new LogGaps();
         RecordLoader loader = new RecordLoader(log, limit, onDamage, gaps, job);
         TransferWindow downloads = window();
         new IntactBlocks(blocks).download(saved, downloads, loader);

@@ -23,11 +23,13 @@ class RecordLoaderTest {
 
     @Test
     void aLostFirstMiddleAndLastExtentAreNamedAndTheRestKeepsItsOffsets() throws IOException {
-        saved.plain(1, 1).seal().lose().plain(1).seal().plain(1).seal().lose().plain(1, 1).seal().lose().plain(1)
+        saved.plain(1, 1).seal().lose().plain(1).seal().plain(1).seal().lose().plain(1, 1).seal().lose()
+                .plain(1)
                 .seal().plain(1, 1).seal().lose();
 
         assertThat(skipDamage()).satisfiesExactly(
-                first -> assertThat(first).startsWith("orders-0 lacks the offsets 0 to 1.").contains("is missing"),
+                first -> assertThat(first).startsWith("orders-0 lacks the offsets 0 to 1.")
+                        .contains("is missing"),
                 middle -> assertThat(middle).contains("offsets 3 to 5.", "first of 2 unreadable objects"),
                 last -> assertThat(last).contains("offsets 7 to 8."));
         assertThat(log.committed()).containsExactly(2L, 6L);
@@ -46,7 +48,8 @@ class RecordLoaderTest {
     void recordsWhoseAbortMarkerIsLostStayAborted() throws IOException {
         saved.send(7, 0, 1).seal().abort(7).plain(1).seal().lose().send(7, 0, 1).commit(7, 0, 1);
 
-        assertThat(skipDamage()).singleElement().asString().contains("aborted (1, with records from offset 0 on)");
+        assertThat(skipDamage()).singleElement().asString()
+                .contains("aborted (1, with records from offset 0 on)");
         assertThat(log.committed()).containsExactly(3L);
     }
 
@@ -73,7 +76,8 @@ class RecordLoaderTest {
 
         assertThat(point.load(log, List.of(), OnDamage.STOP_PARTITION)).isFalse();
         assertThat(log.nextOffset()).isOne();
-        assertThatThrownBy(() -> point.load(log, List.of(), OnDamage.FAIL)).hasMessageContaining("is missing");
+        assertThatThrownBy(() -> point.load(log, List.of(), OnDamage.FAIL))
+                .hasMessageContaining("is missing");
         skipDamage();
         assertThat(log.committed()).containsExactly(0L, 2L);
     }
@@ -82,7 +86,8 @@ class RecordLoaderTest {
     void aRepeatedRunNamesTheGapsOfTheEarlierOne() throws IOException {
         saved.plain(1).seal().lose().plain(1).seal().plain(1).seal().lose();
 
-        assertThat(List.of(skipDamage().size(), skipDamage().size())).containsExactly(2, 4);
+        List<String> named = skipDamage();
+        assertThat(skipDamage()).hasSize(2).isEqualTo(named);
     }
 
     @Test
@@ -103,7 +108,8 @@ class RecordLoaderTest {
         RestoreOutcome outcome = new RestoreOutcome();
 
         assertThatThrownBy(
-                () -> RestorePlan.of(point.blocks, built, RestoreArguments.getDefaultInstance(), ClusterImage.EMPTY))
+                () -> RestorePlan.of(point.blocks, built, RestoreArguments.getDefaultInstance(),
+                        ClusterImage.EMPTY))
                 .hasMessageContainingAll("orders-1", "is missing", "--skip-damaged");
         RestorePlan plan = outcome.withoutLostTopics(RestorePlan.of(point.blocks, built,
                 RestoreArguments.newBuilder().setSkipDamaged(true).build(), ClusterImage.EMPTY));

@@ -29,7 +29,8 @@ class RestoreSpaceTest {
     private final SimulatedClock clock = new SimulatedClock();
 
     private DiskReport.Directory.Builder disk(int broker, String path, long room) {
-        return brokers.computeIfAbsent(broker, _ -> DiskReport.newBuilder()).addDirectoriesBuilder().setPath(path)
+        return brokers.computeIfAbsent(broker, _ -> DiskReport.newBuilder()).addDirectoriesBuilder()
+                .setPath(path)
                 .setVolume(broker + path).setFloorBytes(100 * MIB).setFreeBytes((100 + room) * MIB);
     }
 
@@ -40,8 +41,10 @@ class RestoreSpaceTest {
     }
 
     private static PlannedTopic topic(String name, int replicas, long... sizes) {
-        return new PlannedTopic(RestoreTarget.newBuilder().setName(name).setReplicationFactor(replicas).build(),
-                Map.of(), LongStream.of(sizes).mapToObj(each -> new SavedRange(0, 0, 1, 0, each * MIB)).toList(),
+        return new PlannedTopic(
+                RestoreTarget.newBuilder().setName(name).setReplicationFactor(replicas).build(),
+                Map.of(),
+                LongStream.of(sizes).mapToObj(each -> new SavedRange(0, 0, 1, 0, each * MIB)).toList(),
                 false);
     }
 
@@ -65,7 +68,8 @@ class RestoreSpaceTest {
         disk(2, "/a", 1_000);
         disk(3, "/a", 70);
 
-        assertThat(checkNew(topic("t", 3, 32, 32, 64))).contains("broker 3 with /a has 170 MiB free", "needs 130 MiB")
+        assertThat(checkNew(topic("t", 3, 32, 32, 64)))
+                .contains("broker 3 with /a has 170 MiB free", "needs 130 MiB")
                 .doesNotContain("broker 1");
         assertThat(checkNew(topic("t", 1, 32, 32, 64))).isEmpty();
         assertThat(checkNew(topic("t", 1, 40, 40, 40, 40))).contains("broker 3");
@@ -95,7 +99,8 @@ class RestoreSpaceTest {
     @Test
     void aContinuedRestoreNeedsOnlyTheRestOfEachReplica() {
         ClusterImage image = ClusterImage.EMPTY.replay(List.of(MetadataRecord.newBuilder().setTopicCreated(
-                TopicCreated.newBuilder().setName("t").setTopicId(UuidValues.of(new Uuid(1, 1)))).build()), 1).after();
+                TopicCreated.newBuilder().setName("t").setTopicId(UuidValues.of(new Uuid(1, 1)))).build()), 1)
+                .after();
         disk(1, "/a", 30).addReplicasBuilder().setTopic("t").setBytes(480 * MIB);
         disk(2, "/a", -50);
 

@@ -24,7 +24,8 @@ class TimeCutTest {
     /** Returns the committed offsets of each partition after a restore up to a time. */
     private List<List<Long>> restoreUntil(long timeMs) throws IOException {
         TimeCut cut = new TimeCut(
-                new LogScan(new IntactBlocks(point.blocks), HandmadePoint.window(), false, point.job), timeMs);
+                new LogScan(new IntactBlocks(point.blocks), HandmadePoint.window(), false, point.job),
+                timeMs);
         RestorePlan plan = cut.apply(RestorePlan.of(point.blocks, point.build(),
                 RestoreArguments.getDefaultInstance(), ClusterImage.EMPTY), earlier);
         warnings = cut.warnings(plan);

@@ -32,7 +32,8 @@ final class RestoreFindings {
         if (stopped > 0)
             findings.add(new HealthFinding("restoreUnfinished", isKnown ? Severity.DEGRADED : Severity.NOTICE,
                     Subject.CLUSTER, null,
-                    "An unfinished restore leaves " + names(stopped, restores.getOthersList()) + " read-only.",
+                    "An unfinished restore leaves " + names(stopped, restores.getOthersList())
+                            + " read-only.",
                     isKnown ? "The restore has failed or was interrupted, and is no longer running."
                             : "Brokers of an earlier release do not report whether it is still running.",
                     "Repeat its 'tidemark backup restore' command" + withPoint(restores.getOthersList())
@@ -40,7 +41,8 @@ final class RestoreFindings {
                             + (stopped == 1 ? "the topic." : "the topics.")));
         if (restores.getRunningTotal() > 0)
             findings.add(new HealthFinding("restoreRunning", Severity.NOTICE, Subject.CLUSTER, null,
-                    "A restore is filling " + names(restores.getRunningTotal(), restores.getRunningList()) + ".",
+                    "A restore is filling " + names(restores.getRunningTotal(), restores.getRunningList())
+                            + ".",
                     "Clients cannot write there until it has finished.", ""));
         return findings;
     }

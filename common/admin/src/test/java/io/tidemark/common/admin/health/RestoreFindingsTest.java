@@ -26,7 +26,8 @@ class RestoreFindingsTest {
         backupOf(1).getRestoresBuilder().addOthers(ORDERS);
 
         assertThat(HealthFinding.isWell(findings())).isFalse();
-        assertThat(findings().getFirst().text()).contains("leaves the topic orders read-only", "0123456789ab-4",
+        assertThat(findings().getFirst().text()).contains("leaves the topic orders read-only",
+                "0123456789ab-4",
                 "--skip-damaged", "delete the topic.");
     }
 

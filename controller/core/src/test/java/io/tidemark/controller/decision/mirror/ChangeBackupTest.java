@@ -100,6 +100,18 @@ class ChangeBackupTest {
     }
 
     @Test
+    void aRestoreUpToAnotherTimeDoesNotContinueATopicAndGapsAreRemembered() {
+        create();
+        target.getStateBuilder().setRestoredUntilMs(5);
+        assertThat(create()).contains("exists already");
+
+        target.getStateBuilder().clearRestoredUntilMs().setRestoredWithGaps(true);
+        finish(Era.firstEpoch(2));
+        assertThat(image.mirrors().byTopicId().values()).singleElement()
+                .matches(each -> each.getPromoted() && each.getRestoredWithGaps());
+    }
+
+    @Test
     void aTopicThatIsTooLargeForOneBatchGrowsInItsEra() {
         target.setPartitionCount(BoundedBatch.MAX_NEW_PARTITIONS + 1);
 

@@ -97,6 +97,21 @@ class PartialRestoreIT {
         assertThat(restore(1, "--topic", Tellers.TOPIC, "--as", "then").err()).contains("then exists");
     }
 
+    @Test
+    @Order(3)
+    void aTimeDoesNotMistakeANewTopicForTheDeletedOne() throws Exception {
+        admin.createTopics(List.of(new NewTopic("twice", 1, (short) 1))).all().get();
+        InProcessCommand.run(cluster, "backup", "create");
+        String time = Instant.ofEpochMilli(System.currentTimeMillis()).toString();
+        admin.deleteTopics(List.of("twice")).all().get();
+        admin.createTopics(List.of(new NewTopic("twice", 1, (short) 1))).all().get();
+        InProcessCommand.run(cluster, "backup", "create");
+
+        assertThat(restore(1, "--topic", "twice", "--as", "once", "--until", time).err())
+                .contains("deleted between the two points: twice");
+        assertThat(admin.listTopics().names().get()).doesNotContain("once");
+    }
+
     private void assertOffsetsWithinLogs(String group, String topic) throws Exception {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(
                 admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get());

@@ -90,7 +90,8 @@ class PartialRestoreIT {
         List<ConsumerRecord<String, String>> records = StableRecords.of(cluster.bootstrapServers(), "then");
         assertThat(records).allMatch(each -> each.timestamp() <= time.toEpochMilli());
         Map<String, Long> sums = records.stream().map(each -> each.value().split(" ", -1)).collect(Collectors
-                .groupingBy(each -> each[0] + " " + each[1], Collectors.summingLong(each -> Long.parseLong(each[2]))));
+                .groupingBy(each -> each[0] + " " + each[1],
+                        Collectors.summingLong(each -> Long.parseLong(each[2]))));
         assertThat(sums.values()).containsOnly(0L).hasSizeGreaterThan((int) commitsBefore);
         assertOffsetsWithinLogs("teller-0", "then");
         assertThat(restore(0, words).out()).contains("an earlier run has finished");
@@ -116,42 +117,52 @@ class PartialRestoreIT {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(
                 admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get());
         offsets.keySet().removeIf(each -> !each.topic().equals(topic));
-        assertThat(offsets).isNotEmpty().allSatisfy((partition, committed) -> assertThat(committed.offset())
-                .isLessThanOrEqualTo(admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
-                        .partitionResult(partition).get().offset()));
+        assertThat(offsets).isNotEmpty();
+        for (var each : offsets.entrySet())
+            assertThat(each.getValue().offset())
+                    .isLessThanOrEqualTo(admin.listOffsets(Map.of(each.getKey(), OffsetSpec.latest()))
+                            .partitionResult(each.getKey()).get().offset());
     }
 
     @Test
     @Order(3)
     void aShortRetentionHoldsUpNoOtherTopic() throws Exception {
-        admin.createTopics(List.of(new NewTopic("log-short", 1, (short) 1).configs(Map.of("retention.ms", "3600000")),
-                new NewTopic("log-long", 1, (short) 1))).all().get();
+        admin.createTopics(
+                List.of(new NewTopic("log-short", 1, (short) 1).configs(Map.of("retention.ms", "3600000")),
+                        new NewTopic("log-long", 1, (short) 1)))
+                .all().get();
         try (var producer = producer(Map.of())) {
             for (String topic : List.of("log-short", "log-long"))
-                producer.send(new ProducerRecord<>(topic, 0, System.currentTimeMillis() - 3_400_000, "k", "v")).get();
+                producer.send(
+                        new ProducerRecord<>(topic, 0, System.currentTimeMillis() - 3_400_000, "k", "v"))
+                        .get();
         }
         InProcessCommand.run(cluster, "backup", "create");
 
         assertThat(restore(1, "--topics", "log-.*", "--as", "a.*").err()).contains("a.log-short are so old");
         assertThat(values("a.log-long")).hasSize(1);
         restore(0, "--topics", "log-.*", "--as", "b.*", "--keep-expiring");
-        assertThat(List.of(retentionOf("b.log-short"), retentionOf("b.log-long"))).containsExactly("-1", "604800000");
+        assertThat(List.of(retentionOf("b.log-short"), retentionOf("b.log-long"))).containsExactly("-1",
+                "604800000");
     }
 
     private String retentionOf(String topic) throws Exception {
-        return admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, topic))).all().get()
+        return admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, topic))).all()
+                .get()
                 .values().iterator().next().get("retention.ms").value();
     }
 
     @Test
     @Order(4)
     void damageStopsOneTopicUntilItIsSkipped() throws Exception {
-        admin.createTopics(List.of(new NewTopic("shop-damaged", 1, (short) 1), new NewTopic("shop-intact", 1, (short) 1)))
+        admin.createTopics(List.of(new NewTopic("shop-damaged", 1, (short) 1),
+                new NewTopic("shop-intact", 1, (short) 1)))
                 .all().get();
         writeAnAbortBetweenTwoPoints();
         String[] words = {"--topics", "shop-.*", "--as", "*-copy"};
 
-        assertThat(restore(1, words).err()).contains("shop-damaged-copy-0 lacks the offsets 1 to 2", "--skip-damaged");
+        assertThat(restore(1, words).err()).contains("shop-damaged-copy-0 lacks the offsets 1 to 2",
+                "--skip-damaged");
         try (var producer = producer(Map.of())) {
             producer.send(new ProducerRecord<>("shop-intact-copy", "writable")).get();
         }
@@ -159,7 +170,8 @@ class PartialRestoreIT {
         assertThat(status.exitCode()).isOne();
         assertThat(status.out()).contains("shop-damaged-copy read-only");
 
-        String[] skipping = Stream.concat(Stream.of(words), Stream.of("--skip-damaged")).toArray(String[]::new);
+        String[] skipping = Stream.concat(Stream.of(words), Stream.of("--skip-damaged"))
+                .toArray(String[]::new);
         assertThat(restore(1, skipping).err()).contains("lacks the offsets 1 to 2", "are aborted");
         assertThat(values("shop-damaged-copy")).containsExactly("committed");
         assertThat(InProcessCommand.execute(cluster, "cluster", "status").out()).doesNotContain("read-only");
@@ -198,7 +210,8 @@ class PartialRestoreIT {
     }
 
     private List<String> values(String topic) {
-        return StableRecords.of(cluster.bootstrapServers(), topic).stream().map(ConsumerRecord::value).toList();
+        return StableRecords.of(cluster.bootstrapServers(), topic).stream().map(ConsumerRecord::value)
+                .toList();
     }
 
     private KafkaProducer<String, String> producer(Map<String, Object> more) {

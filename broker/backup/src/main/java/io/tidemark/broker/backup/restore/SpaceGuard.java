@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Stops a leader's appends before a disk with a replica of the restored topics reaches its floor, whoever fills it. It
+ * Stops a leader's appends before a disk with a replica of the restored topics reaches its floor, also if others fill it. It
  * measures the disks of all brokers more often the less room they have. Used by the thread of its job.
  */
 final class SpaceGuard {

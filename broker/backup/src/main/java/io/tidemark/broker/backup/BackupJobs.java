@@ -14,10 +14,11 @@ import io.tidemark.broker.backup.point.DiskOrigin;
 import io.tidemark.broker.backup.point.ForkWatch;
 import io.tidemark.broker.backup.point.PointParticipant;
 import io.tidemark.broker.backup.point.PointSchedule;
+import io.tidemark.broker.backup.restore.LocalDisks;
 import io.tidemark.broker.backup.restore.PointSelection;
 import io.tidemark.broker.backup.restore.PointVerifier;
+import io.tidemark.broker.backup.restore.RestoreCoordinator;
 import io.tidemark.broker.backup.restore.RestoreParticipant;
-import io.tidemark.broker.backup.restore.RestoreRun;
 import io.tidemark.broker.backup.store.BackupKeys;
 import io.tidemark.broker.backup.store.BlockWriter;
 import io.tidemark.broker.backup.store.PointName;
@@ -62,7 +63,8 @@ final class BackupJobs {
     private final ForkWatch forks;
     private final PointParticipant points;
     private final RestoreParticipant restores;
-    private final BrokerSteps restoreSteps;
+    private final RestoreCoordinator restoreCoordinator;
+    private final LocalDisks disks;
     private final FaultHandler faults;
     private final Map<BackupRequest.OperationCase, JobQueue> queues = new EnumMap<>(
             BackupRequest.OperationCase.class);
@@ -85,8 +87,11 @@ final class BackupJobs {
         damage = new DamageMemory(context);
         forks = new ForkWatch(context);
         points = new PointParticipant(context, sources, origin);
-        restores = new RestoreParticipant(context, sources.groups());
-        restoreSteps = new BrokerSteps(context);
+        // Measurements have connections of their own, since they must not wait behind the polls of a step.
+        BrokerSteps measurements = new BrokerSteps(context);
+        restores = new RestoreParticipant(context, sources.groups(), measurements);
+        restoreCoordinator = new RestoreCoordinator(context, new BrokerSteps(context), measurements);
+        disks = new LocalDisks(broker, newPool("disks", 1));
     }
 
     private BoundedPool newPool(String name, int threads) {
@@ -122,6 +127,8 @@ final class BackupJobs {
     void handle(BackupRequest request, Consumer<BackupResponse> respond) {
         if (request.hasStatus())
             respond.accept(BackupResponse.newBuilder().setStatus(status()).build());
+        else if (request.getMeasuresDisks() && request.hasRestoreStep())
+            disks.measure(request.getRestoreStep(), respond);
         else
             queueOf(request.getOperationCase()).handle(request, job -> run(request, job), respond);
     }
@@ -151,7 +158,7 @@ final class BackupJobs {
 
     private BackupResponse restore(BackupRequest request, BackupJob job) throws IOException {
         try {
-            BackupResponse result = new RestoreRun(context, restoreSteps, request.getRestore(), job).run();
+            BackupResponse result = restoreCoordinator.run(request.getRestore(), job);
             damage.report(job, 0, Stream
                     .concat(result.getDefectsList().stream(), result.getWarningsList().stream()).toList());
             return result;
@@ -174,7 +181,8 @@ final class BackupJobs {
                 .setStoresSecrets(context.config(BackupKeys.BACKUP_PASSPHRASE).isPresent())
                 .setCoordinatorId(schedule.coordinatorId()).setProblem(schedule.problem())
                 .setNewestAgeMs(schedule.ageMs())
-                .setRestoringTopicCount(image.mirrors().beingRestored().size());
+                .setRestoringTopicCount(image.mirrors().beingRestored().size())
+                .setRestores(restoreCoordinator.unfinished(image));
         status.setDamage(DamageMemory.describeUnreplaced(image.backup()))
                 .setEarlierDamage(DamageMemory.describeReplaced(image.backup()));
         forks.addTo(status);

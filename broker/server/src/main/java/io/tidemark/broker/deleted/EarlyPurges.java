@@ -39,10 +39,6 @@ final class EarlyPurges {
     static final long CHECK_MS = 250;
     static final long IDLE_MS = 1_000;
 
-    /** Deleted topics may use a disk while it has this many reserves free, and at least so many bytes. */
-    private static final int FREE_RESERVES = 2;
-    private static final long MIN_FREE_BYTES = 16L << 20;
-
     /** After a search that found no deleted topic in a budget, so many checks leave the budgets out. */
     private static final int CHECKS_BETWEEN_SEARCHES = 20;
 
@@ -113,17 +109,12 @@ final class EarlyPurges {
         return NodeStatusApi.isNearBudget(budget.usedBytes(), budget.limitBytes());
     }
 
-    /** With less free space than this, a directory keeps no deleted topics. */
-    static long wantedFreeBytes(LogDirectory directory) {
-        return Math.max(MIN_FREE_BYTES, FREE_RESERVES * directory.space().reserveBytes());
-    }
-
     private List<KeptTopic> forDisk(LogDirectory directory) {
         if (directory.failure() != null)
             return List.of();
         // Read before the removal: the logs of a purged topic then count as free space, or as topics that make some.
         Map<Uuid, Long> sizes = new HashMap<>();
-        long wanted = wantedFreeBytes(directory);
+        long wanted = directory.space().purgeLevelBytes();
         try {
             if (disk.usableBytes(directory.path()) < wanted)
                 store.kept().topicIds().forEach(id -> sizes.put(id, store.kept().bytes(id, directory)));

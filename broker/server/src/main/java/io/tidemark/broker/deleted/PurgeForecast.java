@@ -112,7 +112,7 @@ final class PurgeForecast {
         List<TopicImage> hosted = kept.stream().filter(each -> !logs(each, directory).isEmpty()).toList();
         DiskStatus status = directory.space().status();
         try {
-            long missing = EarlyPurges.wantedFreeBytes(directory) - disk.usableBytes(directory.path());
+            long missing = directory.space().purgeLevelBytes() - disk.usableBytes(directory.path());
             if (missing > 0 && !hosted.isEmpty())
                 EarlyPurges.oldest(after, sizes(directory, hosted), missing)
                         .forEach(each -> purge(each, name + " is nearly full"));

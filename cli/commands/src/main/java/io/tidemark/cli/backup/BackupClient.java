@@ -28,8 +28,10 @@ final class BackupClient {
     BackupResponse run(BackupRequest.Builder request, PrintWriter err) throws CommandException {
         try (Progress progress = new Progress(err, SystemClock.INSTANCE)) {
             BackupResponse response = coordinator.start(request);
+            TransferRate rate = new TransferRate();
             while (response.hasProgress()) {
-                progress.update(describe(response.getProgress()));
+                progress.update(describe(response.getProgress())
+                        + rate.suffix(response.getProgress(), SystemClock.INSTANCE.monotonicMs()));
                 response = coordinator.poll(request);
             }
             return response;

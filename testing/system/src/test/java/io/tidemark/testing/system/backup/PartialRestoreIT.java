@@ -190,7 +190,7 @@ class PartialRestoreIT {
             assertThat(values("shop-damaged")).isEmpty();
             InProcessCommand.run(cluster, "backup", "create");
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>("shop-damaged", "committed"));
+            producer.send(new ProducerRecord<>("shop-damaged", "committed")).get();
             producer.commitTransaction();
         }
         InProcessCommand.run(cluster, "backup", "create");

@@ -99,9 +99,19 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
                 .map(MirroredTopicChanged::getRestorePoint);
     }
 
+    /** As {@link #toVerify}, but returns nothing if all points are later than the selector's time. */
+    Optional<RestorePoint> find(PointSelector selector) throws IOException {
+        return find(selector, true);
+    }
+
     private RestorePoint select(PointSelector selector, boolean prefersOwn) throws IOException {
+        return find(selector, prefersOwn).orElseThrow(() -> new IOException(
+                "No restore point is as old as " + Instant.ofEpochMilli(selector.getAtMs()) + ". " + SEE_LIST));
+    }
+
+    private Optional<RestorePoint> find(PointSelector selector, boolean prefersOwn) throws IOException {
         if (!selector.getPoint().isEmpty())
-            return catalog.read(PointName.parse(selector.getPoint()));
+            return Optional.of(catalog.read(PointName.parse(selector.getPoint())));
         List<OwnHistory> own = OwnHistory.of(catalog, image);
         SortedMap<String, List<PointName>> histories = catalog.list();
         boolean isNamed = !selector.getHistory().isEmpty();
@@ -116,14 +126,12 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
             Optional<RestorePoint> point = written.isPresent() ? selectOwn(selector, points, written.get())
                     : selectAmong(selector, points);
             if (point.isPresent())
-                return point.get();
+                return point;
             // The point that is meant has expired, and the former history has only older ones.
             if (points.getFirst().number() > 1)
                 break;
         }
-        throw new IOException(
-                "No restore point is as old as " + Instant.ofEpochMilli(selector.getAtMs()) + ". "
-                        + SEE_LIST);
+        return Optional.empty();
     }
 
     /** Leaves out the points of a second writer, but refuses where the operator may mean one of them. */

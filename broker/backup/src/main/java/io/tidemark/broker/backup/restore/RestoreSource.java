@@ -33,11 +33,14 @@ record RestoreSource(PointCatalog catalog, ClusterImage image, RestoreArguments 
         else
             point = arguments.hasUntilMs() ? firstFrom(selection) : selection.toVerify(selector);
         if (arguments.hasUntilMs() && point.getTimeMs() < arguments.getUntilMs())
-            throw new IOException(
-                    "--until needs a restore point after %s, but %s is of %s: run 'tidemark backup create', or use --at."
-                            .formatted(Instant.ofEpochMilli(arguments.getUntilMs()), PointName.of(point),
-                                    Instant.ofEpochMilli(point.getTimeMs())));
+            throw tooEarly(point);
         return point;
+    }
+
+    private IOException tooEarly(RestorePoint point) {
+        return new IOException(
+                "--until needs a restore point after %s, but %s is earlier: run 'tidemark backup create', or use --at."
+                        .formatted(Instant.ofEpochMilli(arguments.getUntilMs()), PointName.of(point)));
     }
 
     /** Returns the point of an unfinished run of this restore, so that a repetition does not take a newer one. */
@@ -48,23 +51,20 @@ record RestoreSource(PointCatalog catalog, ClusterImage image, RestoreArguments 
                 .map(MirroredTopicChanged::getRestorePoint).findFirst();
     }
 
-    /** Returns the successor of the point that {@code --at} selects for the time, or the newest point if it has none. */
+    /** Returns the successor of the point that {@code --at} selects, which copes with wrong clocks and other writers. */
     private RestorePoint firstFrom(PointSelection selection) throws IOException {
-        RestorePoint newest = selection.toVerify(arguments.getSelector());
-        if (newest.getTimeMs() <= arguments.getUntilMs())
-            return newest;
-        RestorePoint earlier;
-        try {
-            earlier = selection
-                    .toVerify(arguments.getSelector().toBuilder().setAtMs(arguments.getUntilMs()).build());
-        } catch (IOException noneAsOld) {
-            RestorePoint oldest = catalog.read(catalog.list()
-                    .getOrDefault(newest.getHistory(), List.of(PointName.of(newest))).getFirst());
-            if (oldest.getTimeMs() <= arguments.getUntilMs())
-                throw noneAsOld;
-            return oldest;
-        }
-        return catalog.read(PointName.of(earlier).next());
+        PointSelector selector = arguments.getSelector();
+        RestorePoint newest = selection.toVerify(selector);
+        RestorePoint earlier = selection.find(selector.toBuilder().setAtMs(arguments.getUntilMs()).build())
+                .orElse(null);
+        if (earlier == null)
+            return catalog.read(
+                    catalog.list().getOrDefault(newest.getHistory(), List.of(PointName.of(newest))).getFirst());
+        if (!earlier.equals(newest))
+            return selection.successorOf(PointName.of(earlier), selector);
+        if (newest.getTimeMs() != arguments.getUntilMs())
+            throw tooEarly(newest);
+        return newest;
     }
 
     /** Returns the point before another one if it is not later than {@code --until}: all its records existed by then. */

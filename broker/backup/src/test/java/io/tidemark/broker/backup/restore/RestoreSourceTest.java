@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.backup.point.ModelledBackup;
+import io.tidemark.broker.backup.store.HistoryFork;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.BackupChanged;
+import io.tidemark.common.metadata.record.PointIdentity;
 import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
 import java.util.List;
@@ -40,6 +44,29 @@ class RestoreSourceTest {
         assertThat(List.of(pointFor(5), pointFor(1_001), pointFor(2_999), pointFor(3_000)))
                 .containsExactly(1L, 2L, 3L, 3L);
         assertThatThrownBy(() -> pointFor(3_001)).hasMessageContaining("tidemark backup create");
+    }
+
+    @Test
+    void aTimeAfterTheClustersLastPointTakesNoneOfASecondWriter() {
+        ClusterImage original = ClusterImage.EMPTY.replay(Events.record().setBackupChanged(BackupChanged.newBuilder()
+                .setNewest(PointIdentity.newBuilder().setHistory(ModelledBackup.HISTORY).setNumber(2))).build());
+
+        assertThatThrownBy(() -> new RestoreSource(backup.catalog, original, arguments.setUntilMs(2_500).build())
+                .point()).hasMessageContaining("tidemark backup create");
+    }
+
+    @Test
+    void aTimeBeforeAForkContinuesInTheClustersNewHistory() throws IOException {
+        backup.catalog.forks().publish(new HistoryFork(1, "ffffffffffff", ModelledBackup.HISTORY, 2,
+                HistoryFork.Cause.SECOND_WRITER, "", 0, 0, 0));
+        RestorePoint first = RestorePoint.newBuilder().setHistory("ffffffffffff").setNumber(1).setTimeMs(8_000)
+                .build();
+        backup.catalog.publish(first);
+        ClusterImage original = ClusterImage.EMPTY.replay(Events.record().setBackupChanged(BackupChanged.newBuilder()
+                .setNewest(PointIdentity.newBuilder().setHistory("ffffffffffff").setNumber(1))).build());
+
+        assertThat(new RestoreSource(backup.catalog, original, arguments.setUntilMs(2_500).build()).point())
+                .isEqualTo(first);
     }
 
     @Test

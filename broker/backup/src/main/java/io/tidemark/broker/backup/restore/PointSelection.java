@@ -106,7 +106,8 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
 
     private RestorePoint select(PointSelector selector, boolean prefersOwn) throws IOException {
         return find(selector, prefersOwn).orElseThrow(() -> new IOException(
-                "No restore point is as old as " + Instant.ofEpochMilli(selector.getAtMs()) + ". " + SEE_LIST));
+                "No restore point is as old as " + Instant.ofEpochMilli(selector.getAtMs()) + ". "
+                        + SEE_LIST));
     }
 
     private Optional<RestorePoint> find(PointSelector selector, boolean prefersOwn) throws IOException {

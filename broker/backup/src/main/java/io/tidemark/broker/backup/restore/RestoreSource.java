@@ -59,7 +59,8 @@ record RestoreSource(PointCatalog catalog, ClusterImage image, RestoreArguments 
                 .orElse(null);
         if (earlier == null)
             return catalog.read(
-                    catalog.list().getOrDefault(newest.getHistory(), List.of(PointName.of(newest))).getFirst());
+                    catalog.list().getOrDefault(newest.getHistory(), List.of(PointName.of(newest)))
+                            .getFirst());
         if (!earlier.equals(newest))
             return selection.successorOf(PointName.of(earlier), selector);
         if (newest.getTimeMs() != arguments.getUntilMs())

@@ -48,22 +48,30 @@ class RestoreSourceTest {
 
     @Test
     void aTimeAfterTheClustersLastPointTakesNoneOfASecondWriter() {
-        ClusterImage original = ClusterImage.EMPTY.replay(Events.record().setBackupChanged(BackupChanged.newBuilder()
-                .setNewest(PointIdentity.newBuilder().setHistory(ModelledBackup.HISTORY).setNumber(2))).build());
+        ClusterImage original = ClusterImage.EMPTY.replay(Events
+                .record().setBackupChanged(BackupChanged.newBuilder()
+                        .setNewest(
+                                PointIdentity.newBuilder().setHistory(ModelledBackup.HISTORY).setNumber(2)))
+                .build());
 
-        assertThatThrownBy(() -> new RestoreSource(backup.catalog, original, arguments.setUntilMs(2_500).build())
-                .point()).hasMessageContaining("tidemark backup create");
+        assertThatThrownBy(
+                () -> new RestoreSource(backup.catalog, original, arguments.setUntilMs(2_500).build())
+                        .point())
+                .hasMessageContaining("tidemark backup create");
     }
 
     @Test
     void aTimeBeforeAForkContinuesInTheClustersNewHistory() throws IOException {
         backup.catalog.forks().publish(new HistoryFork(1, "ffffffffffff", ModelledBackup.HISTORY, 2,
                 HistoryFork.Cause.SECOND_WRITER, "", 0, 0, 0));
-        RestorePoint first = RestorePoint.newBuilder().setHistory("ffffffffffff").setNumber(1).setTimeMs(8_000)
+        RestorePoint first = RestorePoint.newBuilder().setHistory("ffffffffffff").setNumber(1)
+                .setTimeMs(8_000)
                 .build();
         backup.catalog.publish(first);
-        ClusterImage original = ClusterImage.EMPTY.replay(Events.record().setBackupChanged(BackupChanged.newBuilder()
-                .setNewest(PointIdentity.newBuilder().setHistory("ffffffffffff").setNumber(1))).build());
+        ClusterImage original = ClusterImage.EMPTY.replay(Events.record()
+                .setBackupChanged(BackupChanged.newBuilder()
+                        .setNewest(PointIdentity.newBuilder().setHistory("ffffffffffff").setNumber(1)))
+                .build());
 
         assertThat(new RestoreSource(backup.catalog, original, arguments.setUntilMs(2_500).build()).point())
                 .isEqualTo(first);

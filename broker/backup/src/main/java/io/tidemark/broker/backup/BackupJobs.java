@@ -159,7 +159,7 @@ final class BackupJobs {
     private BackupResponse restore(BackupRequest request, BackupJob job) throws IOException {
         try {
             BackupResponse result = restoreCoordinator.run(request.getRestore(), job);
-            damage.report(job, 0, Stream
+            damage.report(job, PointName.parse(result.getPoints(0).getName()).number(), Stream
                     .concat(result.getDefectsList().stream(), result.getWarningsList().stream()).toList());
             return result;
         } catch (IOException e) {

@@ -81,19 +81,32 @@ final class RestoreOutcome {
     List<PlannedTopic> addGaps(RestorePlan plan, StepResult loaded, boolean areSkipped) {
         Set<String> damaged = Set.copyOf(loaded.getDamagedTopicsList());
         damaged.forEach(each -> shortfalls.put(each, areSkipped ? Shortfall.GAPS : Shortfall.UNFINISHED));
-        loaded.getGapsList().stream()
-                .sorted(Comparator.comparing(LogGap::getTopic).thenComparingInt(LogGap::getPartition))
-                .limit(LogGaps.MAX_NAMED).map(LogGaps::describe).forEach(defects::add);
-        if (loaded.getGapsCount() >= LogGaps.MAX_NAMED)
-            warn("Only " + LogGaps.MAX_NAMED + " gaps are shown. The brokers' logs name all.");
+        nameGaps(loaded);
         if (areSkipped || damaged.isEmpty())
             return plan.unfinished();
         List<PlannedTopic> stopped = plan.unfinished().stream().filter(each -> damaged.contains(each.name()))
                 .toList();
         defects.add("The restore of " + RestorePlan.namesOf(stopped)
                 + " is unfinished, so clients cannot write there. "
-                + "Put the objects back and repeat the command, or add --skip-damaged to restore the rest.");
+                + "Put the objects back and repeat the command, or add --skip-damaged to restore the rest. "
+                + "If another point is intact, delete the unfinished topics and restore that one.");
         return plan.without(stopped).unfinished();
+    }
+
+    /** Takes the gaps that a dry run has found. */
+    void addExpectedGaps(StepResult found, boolean areSkipped) {
+        nameGaps(found);
+        if (!areSkipped && found.getGapsCount() > 0)
+            defects.add("The restore of " + RestorePlan.listOf(found.getDamagedTopicsList())
+                    + " would not finish. Put the objects back, choose another point, or add --skip-damaged.");
+    }
+
+    private void nameGaps(StepResult result) {
+        result.getGapsList().stream()
+                .sorted(Comparator.comparing(LogGap::getTopic).thenComparingInt(LogGap::getPartition))
+                .limit(LogGaps.MAX_NAMED).map(LogGaps::describe).forEach(defects::add);
+        if (result.getGapsCount() >= LogGaps.MAX_NAMED)
+            warn("Only " + LogGaps.MAX_NAMED + " gaps are shown. The brokers' logs name all.");
     }
 
     boolean hasGaps(PlannedTopic topic) {

@@ -8,6 +8,7 @@ import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.LostObject;
 import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,7 +39,20 @@ record RestorePlanner(BackupContext context, RestoreArguments arguments, Restore
             if (!plan.unfinished().isEmpty())
                 plan = limitInTime(plan, blocks, earlier);
         }
-        return applyRetention(plan, blocks);
+        plan = applyRetention(plan, blocks);
+        if (arguments.getDryRun())
+            forecastDamage(plan, blocks, image);
+        return plan;
+    }
+
+    private void forecastDamage(RestorePlan plan, BlockReader blocks, ClusterImage image) throws IOException {
+        Set<String> lost = image.backup().getLostObjectsList().stream().map(LostObject::getName)
+                .collect(Collectors.toSet());
+        if (!lost.isEmpty())
+            outcome.addExpectedGaps(
+                    new DamageForecast(new IntactBlocks(blocks), lost, context.newDownloads(job), job)
+                            .gapsOf(plan),
+                    arguments.getSkipDamaged());
     }
 
     /** The point lacks a topic that was deleted after the previous one, or has a new topic with its name. */

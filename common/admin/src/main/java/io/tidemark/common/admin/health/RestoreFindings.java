@@ -37,7 +37,8 @@ final class RestoreFindings {
                     isKnown ? "The restore has failed or was interrupted, and is no longer running."
                             : "Brokers of an earlier release do not report whether it is still running.",
                     "Repeat its 'tidemark backup restore' command" + withPoint(restores.getOthersList())
-                            + ", and add --skip-damaged if objects are lost. To give it up, delete "
+                            + ", and add --skip-damaged if objects are lost. "
+                            + "To give it up, or to restore another point instead, delete "
                             + (stopped == 1 ? "the topic." : "the topics.")));
         if (restores.getRunningTotal() > 0)
             findings.add(new HealthFinding("restoreRunning", Severity.NOTICE, Subject.CLUSTER, null,

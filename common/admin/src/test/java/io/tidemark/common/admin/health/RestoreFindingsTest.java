@@ -28,7 +28,7 @@ class RestoreFindingsTest {
         assertThat(HealthFinding.isWell(findings())).isFalse();
         assertThat(findings().getFirst().text()).contains("leaves the topic orders read-only",
                 "0123456789ab-4",
-                "--skip-damaged", "delete the topic.");
+                "--skip-damaged", "another point", "delete the topic.");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +179,60 @@ class PartialRestoreIT {
         assertThat(restore(1, words).err()).contains("shop-damaged-copy with gaps");
     }
 
+    @Test
+    @Order(5)
+    void aDryRunNamesKnownDamageUntilTheObjectIsBack() throws Exception {
+        Path object = backUpOneRecord("returned");
+        byte[] content = Files.readAllBytes(object);
+        Files.delete(object);
+        InProcessCommand.execute(cluster, "backup", "verify");
+
+        assertThat(restore(1, "--topic", "returned", "--as", "planned", "--dry-run").err())
+                .contains("planned-0 lacks the offsets 0 to 0", "--skip-damaged");
+        restore(0, "--topic", "log-long", "--as", "planned", "--dry-run", "--allow-expiry");
+        Files.write(object, content);
+        restore(0, "--topic", "returned", "--as", "planned", "--dry-run");
+    }
+
+    @Test
+    @Order(6)
+    void damageThatARestoreHasFoundIsForgottenOnceThePointIsIntact() throws Exception {
+        Path object = backUpOneRecord("mislaid");
+        byte[] content = Files.readAllBytes(object);
+        Files.delete(object);
+        String advice = restore(1, "--topic", "mislaid", "--as", "found").err();
+        Files.write(object, content);
+        restore(0, "--topic", "mislaid", "--as", "found");
+        InProcessCommand.run(cluster, "backup", "verify");
+
+        assertThat(InProcessCommand.execute(cluster, "backup", "status").out())
+                .doesNotContain(object.getFileName().toString());
+        assertThat(advice).contains("another point");
+    }
+
+    /** Returns the object with the record. It is too large to share that with the lists of the point. */
+    private Path backUpOneRecord(String topic) throws Exception {
+        admin.createTopics(
+                List.of(new NewTopic(topic, 1, (short) 1).configs(Map.of("max.message.bytes", "4000000"))))
+                .all().get();
+        try (var producer = producer(Map.of("max.request.size", 4_000_000))) {
+            producer.send(new ProducerRecord<>(topic, "only in " + topic + " ".repeat(3_000_000))).get();
+        }
+        InProcessCommand.run(cluster, "backup", "create");
+        return objectsWith("only in " + topic).getFirst();
+    }
+
+    private List<Path> objectsWith(String text) throws Exception {
+        List<Path> objects = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(store)) {
+            for (Path each : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(each, StandardCharsets.ISO_8859_1).contains(text))
+                    objects.add(each);
+            }
+        }
+        return objects;
+    }
+
     /** Each point gets an extent of its own, and the store loses the one with the abort marker. */
     private void writeAnAbortBetweenTwoPoints() throws Exception {
         try (var producer = producer(Map.of("transactional.id", "shop"))) {
@@ -194,12 +249,8 @@ class PartialRestoreIT {
             producer.commitTransaction();
         }
         InProcessCommand.run(cluster, "backup", "create");
-        try (Stream<Path> files = Files.walk(store)) {
-            for (Path each : files.filter(Files::isRegularFile).toList()) {
-                if (Files.readString(each, StandardCharsets.ISO_8859_1).contains("in the lost object"))
-                    Files.delete(each);
-            }
-        }
+        for (Path each : objectsWith("in the lost object"))
+            Files.delete(each);
     }
 
     private Command.Ended restore(int exitCode, String... words) {

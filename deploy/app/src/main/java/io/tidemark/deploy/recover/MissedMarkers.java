@@ -97,7 +97,8 @@ final class MissedMarkers {
     /** Merges the deletions of the image and of the copies, which their leader epochs identify and order. */
     private List<PastDeletion.Builder> knownDeletions(Uuid id) {
         Map<Integer, List<PastDeletion>> byEpoch = Stream
-                .concat(image.deletions().storedHistory(id).getDeletionsList().stream(), copies.getOrDefault(id, List.of()).stream())
+                .concat(image.deletions().storedHistory(id).getDeletionsList().stream(),
+                        copies.getOrDefault(id, List.of()).stream())
                 .collect(Collectors.groupingBy(PastDeletion::getLeaderEpoch, TreeMap::new,
                         Collectors.toList()));
         List<PastDeletion.Builder> merged = new ArrayList<>();

@@ -168,7 +168,8 @@ class NodeRecoveryTest {
 
         assertThat(recoverWithReport().warnings()).isEmpty();
 
-        PastDeletion deletion = imageIn(LOG).deletions().storedHistory(RecoveryPlanTest.TOPIC).getDeletions(0);
+        PastDeletion deletion = imageIn(LOG).deletions().storedHistory(RecoveryPlanTest.TOPIC)
+                .getDeletions(0);
         assertThat(deletion.getMarkersList()).map(MarkerKept::getProducerId).containsExactly(3L);
         assertThat(deletion.getAwaited().getProducerIdsList()).containsExactly(2L);
     }

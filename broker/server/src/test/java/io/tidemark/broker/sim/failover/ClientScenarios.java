@@ -20,7 +20,7 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The scenarios about what clients of a failed broker are told, and what becomes of the requests in their sockets. */
+/** The scenarios about the responses to the clients of a failed broker, and about the requests in their sockets. */
 public final class ClientScenarios {
     private static final int TIMEOUT_MS = 30_000;
 

@@ -100,7 +100,7 @@ public record DamageMemory(BackupContext context) {
 
     static String describeReplaced(List<LostObject> lost, PointName replacement) {
         return name(lost) + " The point " + replacement
-                + " is whole again, but earlier ones may be incomplete.";
+                + " does not need lost objects, but earlier ones may be incomplete.";
     }
 
     private static String name(List<LostObject> lost) {

@@ -169,7 +169,8 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
         if (!wanted.isEmpty())
             return wanted;
         if (stored.isEmpty())
-            throw new IOException("The backup has no restore point: check backup.url.");
+            throw new IOException(
+                    "The backup has no restore point: check backup.url, or run 'tidemark backup create'.");
         if (stored.size() > 1)
             throw new IOException(
                     "The backup has several histories: choose one of " + String.join(", ", stored)

@@ -172,7 +172,7 @@ public final class ProducePages {
         } catch (CommandException e) {
             if (places.isEmpty())
                 throw e;
-            throw new CommandException("Wrote %s, but not to all %d partitions that have the key. %s"
+            throw new CommandException("Wrote %s, but not to all %d partitions that may have the key. %s"
                     .formatted(Wording.list(places), records.size(), e.getMessage()), e);
         }
         return "Wrote " + Wording.list(places);

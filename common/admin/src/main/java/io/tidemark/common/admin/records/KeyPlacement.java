@@ -2,19 +2,20 @@ package io.tidemark.common.admin.records;
 
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.ResourceSettings;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.records.PlacementReport.Outcome;
 import io.tidemark.common.port.Clock;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -47,13 +48,15 @@ public final class KeyPlacement {
     }
 
     private final int partitions;
+    private final Set<Integer> leaderless;
     private final Compaction compaction;
     private final KeyLocations.Source source;
     private final PlacementReport report = new PlacementReport();
     private long placedByHash;
 
-    KeyPlacement(int partitions, Compaction compaction, KeyLocations.Source source) {
+    KeyPlacement(int partitions, Set<Integer> leaderless, Compaction compaction, KeyLocations.Source source) {
         this.partitions = partitions;
+        this.leaderless = leaderless;
         this.compaction = compaction;
         this.source = source;
     }
@@ -62,7 +65,10 @@ public final class KeyPlacement {
     public static KeyPlacement of(ClusterClient cluster, TopicDescription topic, Compaction compaction,
             Clock clock, Duration searchTime) {
         SearchAllowance allowance = new SearchAllowance(clock, searchTime);
-        return new KeyPlacement(topic.partitions().size(), compaction, (keys, ignorable) -> {
+        Set<Integer> leaderless = topic.partitions().stream()
+                .filter(each -> !TopicPartitions.hasLeader(each))
+                .map(TopicPartitionInfo::partition).collect(Collectors.toSet());
+        return new KeyPlacement(topic.partitions().size(), leaderless, compaction, (keys, ignorable) -> {
             allowance.begin();
             if (!allowance.charge())
                 return new KeyLocations(KeyLocations.nowhere(keys), KeySearch.OUT_OF_TIME);
@@ -119,9 +125,11 @@ public final class KeyPlacement {
 
     private List<Integer> targets(ProducerRecord<byte[], byte[]> record, KeyPartitions key,
             boolean isInDoubt) {
-        SortedSet<Integer> targets = new TreeSet<>(key.withValue());
+        Set<Integer> targets = new LinkedHashSet<>(key.withValue());
         // Of the partitions that the search has not covered, that of the hash is the most likely to have the key.
-        if (isInDoubt && record.value() == null)
+        // It comes last, since its leader may just have failed, and a writer may stop at the first failure.
+        if (isInDoubt && record.value() == null
+                && (targets.isEmpty() || !leaderless.contains(byHash(record))))
             targets.add(byHash(record));
         return targets.isEmpty() ? List.of(key.newest().orElse(byHash(record))) : List.copyOf(targets);
     }

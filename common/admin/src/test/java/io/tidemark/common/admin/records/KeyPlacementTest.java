@@ -7,8 +7,10 @@ import io.tidemark.common.admin.records.KeyPlacement.Compaction;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
@@ -23,10 +25,11 @@ class KeyPlacementTest {
     private final KeyPartitions stored = new KeyPartitions();
     private @Nullable Doubt doubt;
     private final List<Long> ignorable = new ArrayList<>();
+    private final Set<Integer> leaderless = new HashSet<>();
     private final KeyPlacement placement = placement(PARTITIONS, Compaction.ON);
 
     private KeyPlacement placement(int partitions, Compaction compaction) {
-        return new KeyPlacement(partitions, compaction, (keys, count) -> {
+        return new KeyPlacement(partitions, leaderless, compaction, (keys, count) -> {
             ignorable.add(count);
             Map<ByteBuffer, KeyPartitions> found = KeyLocations.nowhere(keys);
             found.replace(ByteBuffer.wrap(KEY), stored);
@@ -92,6 +95,25 @@ class KeyPlacementTest {
         assertThat(placement.report().notes()).isEmpty();
         assertThat(placement.report().warnings()).singleElement().asString().contains("may not be deleted",
                 "out of time");
+        assertThat(placement.report().isWorthRepeating()).isTrue();
+    }
+
+    @Test
+    void aPartitionThatIsKnownToHaveTheKeyComesBeforeThatOfTheHash() {
+        stored.onFound(BY_HASH + 1, 10, false);
+        doubt = KeySearch.OUT_OF_TIME;
+
+        assertThat(place(List.of(tombstone(null)))).containsExactly(List.of(BY_HASH + 1, BY_HASH));
+    }
+
+    @Test
+    void aTombstoneThatHasFoundItsKeyDoesNotWaitForAPartitionWithoutALeader() {
+        stored.onFound(2, 10, false);
+        leaderless.add(BY_HASH);
+        doubt = KeySearch.OUT_OF_TIME;
+
+        assertThat(place(List.of(tombstone(null)))).containsExactly(List.of(2));
+        assertThat(placement.report().warnings()).singleElement().asString().contains("may not be deleted");
         assertThat(placement.report().isWorthRepeating()).isTrue();
     }
 

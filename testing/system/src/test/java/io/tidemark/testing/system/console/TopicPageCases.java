@@ -41,8 +41,13 @@ class TopicPageCases extends PageCases {
                 .reloadUntil("There is no topic", "Undelete life").open("topic-configs?name=life")
                 .await("Undelete life");
 
-        browser.open("topics-deleted?q=life").reloadUntil("1 deleted topic").click("Undelete")
-                .fill("Name", "life-again")
+        browser.open("topics-deleted?q=life").reloadUntil("1 deleted topic");
+        assertThat(browser.script("""
+                const list = document.getElementById('results');
+                list.style.width = '900px';
+                return list.scrollWidth <= list.clientWidth""")).as("the buttons are on a laptop's screen")
+                .isEqualTo("true");
+        browser.click("Undelete").fill("Name", "life-again")
                 .click("Undelete topic").await("Undeleted life-again").reloadUntil("Offsets 3");
         cluster.admin.deleteTopics(List.of("life-again")).all().get();
         browser.open("topics-deleted?q=life").reloadUntil("life-again").click("Purge").confirm("life-again")

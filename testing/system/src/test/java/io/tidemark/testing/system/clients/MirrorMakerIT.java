@@ -159,12 +159,16 @@ class MirrorMakerIT {
                 .start(directory.resolve("mirror-maker.out"), directory.resolve("mirror-maker.err"));
     }
 
-    /** Writes records with keys and headers to the old cluster. */
+    /**
+     * Writes records with keys and headers to the old cluster, one request at a time. While Kafka opens a new partition, it
+     * may refuse the first batch and take the second, after which it refuses the first as out of order for good.
+     */
     private void write(int from) throws Exception {
         List<Future<?>> sent = new ArrayList<>();
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers(),
-                        ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4"),
+                        ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4",
+                        ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1),
                 new StringSerializer(), new StringSerializer())) {
             for (int number = from; number < from + RECORDS_AT_ONCE; number++) {
                 ProducerRecord<String, String> record = new ProducerRecord<>(TOPIC, number % PARTITIONS,

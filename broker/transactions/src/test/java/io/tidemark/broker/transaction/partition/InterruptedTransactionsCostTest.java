@@ -45,14 +45,15 @@ class InterruptedTransactionsCostTest {
                     SystemClock.INSTANCE);
 
             LevelCost.require(TRANSACTIONS, i -> CompletableFuture.runAsync(() -> {
-                begin(partition, 2L * i);
-                begin(partition, 2L * i + 1);
+                begin(partition, i);
+                if (i % 2 == 0) // Half of the transactions stay open.
+                    return;
                 replay(broker,
                         Events.record().setMarkerKept(MarkerKept.newBuilder().setTopicId(UuidValues.of(id))
-                                .setName("t").setProducerId(2L * i)));
+                                .setName("t").setProducerId(i)));
                 assertThat(interrupted.end(on, new TopicPartition("t", 0))).isTrue();
-                assertThat(partition.log().isInTransaction(2L * i, (short) 0)).isFalse();
-                assertThat(partition.log().isInTransaction(2L * i + 1, (short) 0)).isTrue();
+                assertThat(partition.log().isInTransaction(i, (short) 0)).isFalse();
+                assertThat(partition.log().isInTransaction(i - 1L, (short) 0)).isTrue();
             }, on.shard()).join());
         }
     }

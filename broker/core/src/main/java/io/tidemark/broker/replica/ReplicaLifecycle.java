@@ -102,12 +102,14 @@ final class ReplicaLifecycle {
         }
         AssignedPartition before = open.newest();
         slots.put(key, new ReplicaSlot.Open(open.partition(), assignedPartition));
-        if (!before.config().equals(assignedPartition.config())
-                || before.minInsyncReplicas() != assignedPartition.minInsyncReplicas())
-            open.partition().reconfigure(assignedPartition.config(), assignedPartition.minInsyncReplicas());
+        if (!before.config().equals(assignedPartition.config()))
+            open.partition().reconfigure(assignedPartition.config());
         if (!before.throttled().equals(assignedPartition.throttled()))
             open.partition().throttle(assignedPartition.throttled());
-        open.partition().assign(assignedPartition.registration());
+        if (before.minInsyncReplicas() == assignedPartition.minInsyncReplicas())
+            open.partition().assign(assignedPartition.registration());
+        else
+            open.partition().assign(assignedPartition.registration(), assignedPartition.minInsyncReplicas());
     }
 
     /**

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentRole.class);
+    private static final int APPLIED = 0;
 
     private final ReplicaContext context;
     private final LocalReplica local;
@@ -38,6 +39,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     private final Runnable onReadyToFetch;
     private PartitionRole role = Settling.INSTANCE;
     private @Nullable PartitionRegistration newest;
+    private int newestMinInsync = APPLIED;
     private Runnable listener = () -> {};
     private boolean inTurn;
     private boolean isAwaitingDisk;
@@ -92,6 +94,28 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             guarded(() -> apply(next));
     }
 
+    /**
+     * As {@link #assign(PartitionRegistration)}, with the {@code min.insync.replicas} of the same image. Until the role
+     * has both, the higher value counts: the ISR of one image and the lower value of the other could commit records
+     * without an eligible leader replica.
+     */
+    void assign(PartitionRegistration next, int minInsync) {
+        newestMinInsync = minInsync;
+        local.setMinInsyncReplicas(Math.max(minInsync, local.minInsyncReplicas(Integer.MAX_VALUE)));
+        assign(next);
+        if (!isLogHeld.getAsBoolean())
+            applyMinInsync();
+    }
+
+    private void applyMinInsync() {
+        if (newestMinInsync == APPLIED)
+            return;
+        local.setMinInsyncReplicas(newestMinInsync);
+        newestMinInsync = APPLIED;
+        if (role instanceof Leader leader)
+            guarded(leader::reconfigured);
+    }
+
     /** Applies the newest registration if the role does not have it yet. */
     void applyNewest() {
         PartitionRegistration next = newest;
@@ -103,6 +127,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
         };
         if (next != null && next.isLaterThan(applied))
             guarded(() -> apply(next));
+        applyMinInsync();
     }
 
     /** Takes the role that the replica had on another shard. */

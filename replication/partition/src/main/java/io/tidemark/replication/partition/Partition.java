@@ -192,9 +192,9 @@ public final class Partition {
     }
 
     /** Applies a change of the topic's configuration. */
-    public void reconfigure(LogConfig config, int minInsyncReplicas) {
+    public void reconfigure(LogConfig config) {
         context.shard().requireOwner(this);
-        local.reconfigure(config, minInsyncReplicas);
+        local.reconfigure(config);
         if (role.get() instanceof Leader leader)
             role.guarded(leader::reconfigured);
         pendingFetches.wake(); // switching remote storage on or off moves the log start offset
@@ -223,6 +223,13 @@ public final class Partition {
     public void assign(PartitionRegistration next) {
         context.shard().requireOwner(this);
         role.assign(next);
+        tieredRestart.assigned(next);
+    }
+
+    /** As {@link #assign(PartitionRegistration)}, for an image that has another {@code min.insync.replicas}. */
+    public void assign(PartitionRegistration next, int minInsyncReplicas) {
+        context.shard().requireOwner(this);
+        role.assign(next, minInsyncReplicas);
         tieredRestart.assigned(next);
     }
 

@@ -98,10 +98,13 @@ public final class LocalReplica {
     }
 
     /** Applies a change of the topic's configuration. */
-    public void reconfigure(LogConfig config, int newMinInsyncReplicas) {
+    public void reconfigure(LogConfig config) {
         log.reconfigure(config);
-        minInsyncReplicas = newMinInsyncReplicas;
         flushes.reconfigured();
+    }
+
+    public void setMinInsyncReplicas(int value) {
+        minInsyncReplicas = value;
     }
 
     /** Returns {@code min.insync.replicas}, but at most the number of replicas. */

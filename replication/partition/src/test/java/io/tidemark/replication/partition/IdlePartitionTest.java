@@ -79,7 +79,7 @@ class IdlePartitionTest {
         it.passMs(60_000);
         assertThat(it.log.recoveryPoint()).isZero();
         it.run(() -> it.partition
-                .reconfigure(LogConfig.DEFAULT.with(new Flushing(Long.MAX_VALUE, 61_000)), 1));
+                .reconfigure(LogConfig.DEFAULT.with(new Flushing(Long.MAX_VALUE, 61_000))));
         it.passMs(1_001);
         assertThat(it.log.recoveryPoint()).isEqualTo(1);
     }

@@ -8,6 +8,7 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the ISR keeps followers that are busy, and loses those that are slow. */
@@ -74,7 +75,7 @@ class IsrUnderLoadTest {
 
     @Test
     void suchFollowersLeaveTogetherIfTheLeaderMayRemainAlone() {
-        it.run(() -> it.partition.reconfigure(it.log.config(), 1));
+        it.run(() -> it.partition.assign(Objects.requireNonNull(it.partition.registration()), 1));
         lagWhileBroker3CopiesEachSecond(2);
         assertThat(it.proposed.element().brokers()).containsExactly(1);
     }

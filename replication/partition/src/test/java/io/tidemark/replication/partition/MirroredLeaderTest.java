@@ -203,7 +203,7 @@ class MirroredLeaderTest {
     void aCopiedGapIsNoDamageInATopicThatIsNoLongerCompacted(boolean stopsCleanly) {
         copy(plain(0, 0), plain(10, 0));
         restart(stopsCleanly, EPOCH + 1);
-        it.run(() -> it.partition.reconfigure(LogConfig.DEFAULT, 2));
+        it.run(() -> it.partition.reconfigure(LogConfig.DEFAULT));
         assertThat(it.followerFetches(2, 5, EPOCH + 1).bytes()).isEqualTo(plain(0, 0).remaining());
     }
 

@@ -265,10 +265,10 @@ class ShardFetchSessionTest {
         it.followerFetches(2, 1, 1);
         expireAllRecords();
         it.run(() -> it.partition
-                .reconfigure(LogConfig.DEFAULT.with(new Tiering(true, Retention.FOR_EVER, true, false)), 2));
+                .reconfigure(LogConfig.DEFAULT.with(new Tiering(true, Retention.FOR_EVER, true, false))));
         fetch(consumer(), 1, 500);
         assertThat(results).isEmpty();
-        it.run(() -> it.partition.reconfigure(LogConfig.DEFAULT, 2));
+        it.run(() -> it.partition.reconfigure(LogConfig.DEFAULT));
         assertThat(results).singleElement()
                 .satisfies(each -> assertThat(each.error()).isEqualTo(Errors.OFFSET_OUT_OF_RANGE));
     }

@@ -86,7 +86,7 @@ class RemoteStorageTest {
         replica.write(100);
         replica.settle();
         int before = replica.folder().names().size();
-        it.run(() -> it.partition.reconfigure(CONFIG.with(new Retention(-1, 6_000)), 1));
+        it.run(() -> it.partition.reconfigure(CONFIG.with(new Retention(-1, 6_000))));
         replica.settle();
         assertThat(replica.folder().names()).hasSizeLessThan(before);
         long start = replica.earliest();
@@ -113,7 +113,7 @@ class RemoteStorageTest {
         replica.write(100);
         replica.settle();
         it.run(() -> it.partition.reconfigure(
-                CONFIG.with(new Tiering(false, LOCAL, false, true)), 1));
+                CONFIG.with(new Tiering(false, LOCAL, false, true))));
         it.passMs(INTERVAL_MS);
         assertThat(replica.folder().names()).isEmpty();
         assertThat(replica.earliest()).isEqualTo(it.log.logStartOffset());

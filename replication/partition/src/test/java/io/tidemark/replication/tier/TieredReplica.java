@@ -148,7 +148,7 @@ final class TieredReplica {
     }
 
     void reconfigure(LogConfig config) {
-        it.run(() -> it.partition.reconfigure(config, 1));
+        it.run(() -> it.partition.reconfigure(config));
     }
 
     TierStatus status() {

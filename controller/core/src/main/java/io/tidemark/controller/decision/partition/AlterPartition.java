@@ -22,12 +22,13 @@ import org.apache.kafka.common.protocol.Errors;
  * <tr><td>FENCED_LEADER_EPOCH</td><td>the leader epoch is old</td></tr>
  * <tr><td>INVALID_REQUEST</td><td>the sender is not the leader, or the ISR is invalid: empty, beyond the replicas, with
  * a replica twice, or without its leader; or the partition is in the request twice</td></tr>
- * <tr><td>INVALID_UPDATE_VERSION</td><td>the partition epoch is old: the leader needs a newer image</td></tr>
+ * <tr><td>INVALID_UPDATE_VERSION</td><td>the partition epoch is old: the leader needs a newer image. Also after a
+ * change that was made and leaves eligible leader replicas: the leader must not use that ISR before it has the
+ * {@code min.insync.replicas} of the same image</td></tr>
  * <tr><td>INELIGIBLE_REPLICA</td><td>a member is not registered with that epoch, fenced, leaving, shutting
  * down, or holds the partition in a log directory that it lost</td></tr>
  * <tr><td>NEW_LEADER_ELECTED</td><td>the change was made, and another replica leads now: a
- * reassignment ended, or the sender is shutting down and another replica has caught up. This is the only error with a
- * record.</td></tr>
+ * reassignment ended, or the sender is shutting down and another replica has caught up</td></tr>
  * <tr><td>THROTTLING_QUOTA_EXCEEDED</td><td>beyond {@link #MAX_PARTITIONS}</td></tr>
  * </table>
  * A proposal of the current ISR raises the partition epoch, so that an earlier proposal whose response was lost is

@@ -125,6 +125,9 @@ final class IsrProposals {
         records.add(record);
         if (change.state().leader() != sender)
             return refused(proposal, Errors.NEW_LEADER_ELECTED);
+        // Only the image has the min.insync.replicas by which they are eligible. By an older one the leader might commit.
+        if (!change.state().elr().isEmpty())
+            return refused(proposal, Errors.INVALID_UPDATE_VERSION);
         PartitionChanged event = record.getPartitionChanged();
         return new PartitionData()
                 .setPartitionIndex(proposal.partitionIndex())

@@ -45,6 +45,14 @@ class AlterPartitionTest {
     }
 
     @Test
+    void anIsrThatLeavesEligibleReplicasReachesItsLeaderOnlyByTheImage() {
+        cluster.partition("t", "1 2 3 / isr 1 2 / leader 1");
+        AlterPartitionResponseData.PartitionData answer = propose(1, proposal(0, 1));
+        assertThat(answer.errorCode()).isEqualTo(Errors.INVALID_UPDATE_VERSION.code());
+        assertThat(cluster.get("t", 0).isr().toList()).containsExactly(1);
+    }
+
+    @Test
     void theIsrAsItIsRaisesThePartitionEpochAndNothingElse() {
         cluster.partition("t", "1 2 3 / isr 1 2 / leader 1");
         AlterPartitionResponseData.PartitionData answer = propose(1, proposal(0, 2, 1));
@@ -156,12 +164,12 @@ class AlterPartitionTest {
         cluster.partition("t", 2, 1, 3);
         cluster.partition("t", 1, 2, 3);
         AlterPartitionResponseData response = decide(request(1, proposal(0, 1, 2),
-                proposal(1, 2, 1), proposal(2, 1), proposal(2, 1, 2)));
+                proposal(1, 2, 1), proposal(2, 1, 3), proposal(2, 1, 2)));
         assertThat(response.topics().getFirst().partitions())
                 .extracting(AlterPartitionResponseData.PartitionData::errorCode)
                 .containsExactly(Errors.NONE.code(), Errors.INVALID_REQUEST.code(), Errors.NONE.code(),
                         Errors.INVALID_REQUEST.code());
-        assertThat(cluster.describe("t", 2)).isEqualTo("1 2 3 / isr 1 / elr 2 3 / leader 1");
+        assertThat(cluster.describe("t", 2)).isEqualTo("1 2 3 / isr 1 3 / leader 1");
     }
 
     @Test

@@ -21,6 +21,7 @@
     <module>faults</module>
     <module>bench</module>
     <module>fuzz</module>
+    <module>model</module>
     <module>system</module>
   </modules>
   <build>

@@ -41,7 +41,7 @@ class TransactionsInClusterTest {
 
     @Test
     void transactionsAreAtomicWhenProducersRunOutOfEpochs(@TempDir Path patched) throws Exception {
-        LongConsumer runner = new MutatedProduct(ClusterMutations.FEW_EPOCHS, patched)
+        LongConsumer runner = new MutatedProduct(ClusterMutations.FEW_EPOCHS.change(), patched)
                 .simulation(SeedRunner.OfTransactions.class);
         Seeds.forEach("transactions", 10, 5_000, runner::accept);
     }

@@ -16,7 +16,7 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the product and its simulations in a new class loader, with one source file changed by a {@link Mutation}. The
+ * Loads the product and its simulations in a new class loader, with one source file changed by a {@link SourceChange}. The
  * layers below that file cannot refer to it, so they come from the parent, which has already loaded and compiled them.
  */
 public final class MutatedProduct extends ClassLoader {
@@ -33,21 +33,21 @@ public final class MutatedProduct extends ClassLoader {
     private final List<String> sharedLayers;
 
     /** @param patched directory for the compiled classes; must be empty, and used only for this */
-    public MutatedProduct(@Nullable Mutation mutation, Path patched) throws IOException {
+    public MutatedProduct(@Nullable SourceChange change, Path patched) throws IOException {
         super(MutatedProduct.class.getClassLoader());
         this.patched = patched;
         sharedLayers = LAYERS.stream()
-                .takeWhile(each -> mutation == null || !mutation.type().startsWith(each))
+                .takeWhile(each -> change == null || !change.type().startsWith(each))
                 .toList();
         setDefaultAssertionStatus(true);
-        if (mutation != null)
-            compile(mutation);
+        if (change != null)
+            compile(change);
     }
 
-    private void compile(Mutation mutation) throws IOException {
-        String source = mutation.source();
+    private void compile(SourceChange change) throws IOException {
+        String source = change.source();
         StringWriter diagnostics = new StringWriter();
-        URI name = URI.create("string:///" + mutation.type().replace('.', '/') + ".java");
+        URI name = URI.create("string:///" + change.type().replace('.', '/') + ".java");
         boolean compiled = COMPILER.getTask(diagnostics, FILES, null,
                 List.of("-proc:none", "-nowarn", "-d", patched.toString(), "-cp",
                         System.getProperty("java.class.path")),
@@ -58,7 +58,7 @@ public final class MutatedProduct extends ClassLoader {
                     }
                 })).call();
         if (!compiled)
-            throw new IllegalStateException("\"" + mutation + "\" does not compile: " + diagnostics);
+            throw new IllegalStateException(change + " does not compile: " + diagnostics);
     }
 
     /** Creates a simulation, whose class is loaded again. */

@@ -21,7 +21,7 @@ public final class MutationSearch {
 
     private MutationSearch(Mutation mutation, Path patched) throws IOException, ReflectiveOperationException {
         this.mutation = mutation;
-        simulation = new MutatedProduct(mutation, patched).simulation(mutation.simulation());
+        simulation = new MutatedProduct(mutation.change(), patched).simulation(mutation.simulation());
         unchanged = mutation.simulation().getConstructor().newInstance();
     }
 

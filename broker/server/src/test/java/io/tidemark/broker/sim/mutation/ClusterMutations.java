@@ -255,4 +255,8 @@ public final class ClusterMutations {
             .flatMap(List::stream).toList();
 
     private ClusterMutations() {}
+
+    public static Mutation named(String claim) {
+        return ALL.stream().filter(each -> each.claim().equals(claim)).findFirst().orElseThrow();
+    }
 }

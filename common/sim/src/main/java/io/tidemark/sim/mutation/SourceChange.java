@@ -1,0 +1,44 @@
+package io.tidemark.sim.mutation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Replacements in one source file of the product.
+ *
+ * @param type the class, by its full name
+ * @param replacements new source text by the original text, each of which must occur once
+ */
+public record SourceChange(String type, Map<String, String> replacements) {
+    private static final String PRODUCT = "io.tidemark.";
+
+    /** Returns the source file with the bug. */
+    String source() throws IOException {
+        String source = Files.readString(sourceFile());
+        for (Map.Entry<String, String> each : replacements.entrySet())
+            source = replace(source, each.getKey(), each.getValue());
+        return source;
+    }
+
+    /** The first package below {@code io.tidemark} names the folder, one of whose modules has the file. */
+    private Path sourceFile() throws IOException {
+        String folder = type.substring(PRODUCT.length(), type.indexOf('.', PRODUCT.length()));
+        try (Stream<Path> modules = Files
+                .list(Path.of(System.getProperty("tidemark.root", "../.."), folder))) {
+            return modules
+                    .map(each -> each.resolve("src/main/java").resolve(type.replace('.', '/') + ".java"))
+                    .filter(Files::exists).findAny().orElseThrow(() -> new NoSuchFileException(type));
+        }
+    }
+
+    private String replace(String source, String from, String to) {
+        int at = source.indexOf(from);
+        if (at < 0 || source.indexOf(from, at + 1) >= 0)
+            throw new IllegalStateException(type + " must contain this once: " + from);
+        return source.replace(from, to);
+    }
+}

@@ -1,0 +1,32 @@
+package io.tidemark.testing.model.controller;
+
+import io.tidemark.controller.call.LogEndReport;
+import java.util.List;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
+import org.jspecify.annotations.Nullable;
+
+/** What causes a decision of the controller. */
+public sealed interface ControllerEvent {
+    /** @param previousEpoch the epoch of the previous process, if the disk shows that none of its writes was lost */
+    record BrokerRegisters(int broker, long previousEpoch) implements ControllerEvent {}
+
+    record SessionExpires(int broker) implements ControllerEvent {}
+
+    record SessionBegins(int broker) implements ControllerEvent {}
+
+    record ShutdownBegins(int broker) implements ControllerEvent {}
+
+    record LogEndArrives(int broker, LogEndReport report) implements ControllerEvent {}
+
+    /** An election no longer waits for further reports. */
+    record WaitForLogsEnds() implements ControllerEvent {}
+
+    record ProposalArrives(AlterPartitionRequestData request) implements ControllerEvent {}
+
+    record MinInsyncChanges(int value) implements ControllerEvent {}
+
+    /** @param replicas null cancels the reassignment */
+    record ReplicasChange(@Nullable List<Integer> replicas) implements ControllerEvent {}
+
+    record PreferredElection() implements ControllerEvent {}
+}

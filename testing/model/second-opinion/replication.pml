@@ -194,7 +194,7 @@ inline Conclude(id, result) {
   writes[id].outcome = result;
   writes[id].broker = 0;
   if
-  :: result == NO_PROMISE -> writes[id].record = 0; writes[id].offset = 0
+  :: writes[id].outcome == NO_PROMISE -> writes[id].record = 0; writes[id].offset = 0
   :: else
   fi
 }

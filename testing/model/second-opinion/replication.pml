@@ -5,23 +5,24 @@
  * so, and change a rule here only when the manual changes. A name in square brackets is a section of
  * docs/internals/replication.md, unless it names another page. README.md lists what is abstracted or left out.
  *
- * Each d_step is one indivisible step, and any step whose first line holds may come next. There is no clock, so a
- * timer may fire at any time. `Mistake(n)` marks a place where row n of runs.txt breaks a rule on purpose.
+ * The section Steps has all that can happen. Each d_step is indivisible, and any whose condition holds may come next.
+ * There is no clock, so a timer may fire at any time. `Mistake(n)` is false except in the run of mistake n of runs.txt,
+ * where it breaks a rule on purpose.
  */
 
 /* ---- Settings: one compiled verifier serves all runs, and reads them from the variable SETTINGS ---- */
 
 hidden byte mistake;
-hidden byte flush;       /* flush.messages=1 */
-hidden byte acksOne;     /* the producer asks for acks=1 instead of acks=all */
-hidden byte minAcksAll;  /* min.acks=all */
-hidden byte inDoubt;     /* the producer has no idempotence, so a replaced leader asks about its writes */
-hidden byte pipelined;   /* fetches are pipelined */
-hidden byte holdBack;    /* the high watermark may wait, as it does for a follower that is about to join */
-hidden byte prompt;      /* brokers apply each image before anything else happens, which keeps a search small */
-hidden byte lastAct;     /* no fault or write follows a blackout, which does the same */
-hidden byte safetyOnly;  /* recovery is not checked */
+hidden byte flush;         /* flush.messages=1 */
+hidden byte acksOne;       /* the producer asks for acks=1 instead of acks=all */
+hidden byte minAcksAll;    /* min.acks=all */
+hidden byte inDoubt;       /* the producer has no idempotence, so a replaced leader asks about its writes */
+hidden byte pipelined;     /* fetches are pipelined */
+hidden byte holdBack;      /* the high watermark may wait, as it does for a follower that is about to join */
 hidden byte followerReads; /* followers learn the high watermark; otherwise theirs stays as old as can be */
+hidden byte prompt;        /* brokers apply each image before anything else happens */
+hidden byte untilBlackout; /* no fault or write follows a blackout */
+hidden byte safetyOnly;    /* recovery is not checked */
 
 /* How many faults of each kind may still happen, and how many in all. An operator's command counts as a fault. */
 byte kills, powerCuts, blackouts, silences, lags, lostProposals, lateFetches, lateImages, skips;
@@ -150,7 +151,7 @@ Write writes[3];
 byte writesLeft;
 
 /* History, which only the properties read. */
-int committed;     /* all that has been below a leader's high watermark, less what a power failure was allowed to take */
+int committed;     /* all that has been below a leader's high watermark, less what a power failure has taken */
 byte lossEpoch;    /* the leader epoch that began with the last election that was allowed to lose records */
 byte copiesOwed;   /* the lowest min.insync.replicas so far, less one for each power failure of a broker */
 
@@ -193,10 +194,7 @@ hidden Image blank;
 inline Conclude(id, result) {
   writes[id].outcome = result;
   writes[id].broker = 0;
-  if
-  :: writes[id].outcome == NO_PROMISE -> writes[id].record = 0; writes[id].offset = 0
-  :: else
-  fi
+  if :: writes[id].outcome == NO_PROMISE -> writes[id].record = 0; writes[id].offset = 0 :: else fi
 }
 
 /* ---- The controller's decisions ---- */
@@ -241,7 +239,7 @@ inline Consider() {
 }
 
 inline Decide() {
-  /* [The ISR] Who leaves the ISR stays eligible, until it is large enough or the broker is back from an unclean stop. */
+  /* [The ISR] Who leaves the ISR stays eligible, until it is large enough or the broker was stopped uncleanly. */
   eligible = Minus(eligible | metadata.isr, unclean);
   ChooseLeader();
   EndReassignment();
@@ -326,10 +324,7 @@ inline ElectByLogs() {
   Consider();
   newIsr = Only(chosen);
   Decide();
-  if
-  :: !flush -> AllowLoss()
-  :: else
-  fi
+  if :: !flush -> AllowLoss() :: else fi
 }
 
 /*
@@ -345,10 +340,7 @@ inline AllowLoss() {
   committed = Below(committed, reach);
   lossEpoch = metadata.leaderEpoch;
   for (w : 0 .. 2) {
-    if
-    :: writes[w].outcome == ACKNOWLEDGED && writes[w].offset >= reach -> Conclude(w, NO_PROMISE)
-    :: else
-    fi
+    if :: writes[w].outcome == ACKNOWLEDGED && writes[w].offset >= reach -> Conclude(w, NO_PROMISE) :: else fi
   }
   skip
 }
@@ -519,10 +511,7 @@ inline Resolve(id) {
 
 inline GiveUpWrites(b) {
   for (w : 0 .. 2) {
-    if
-    :: writes[w].outcome == WAITING && writes[w].broker == b -> Conclude(w, NO_PROMISE)
-    :: else
-    fi
+    if :: writes[w].outcome == WAITING && writes[w].broker == b -> Conclude(w, NO_PROMISE) :: else fi
   }
   skip
 }
@@ -586,7 +575,8 @@ inline Copy(b, count) {
 }
 
 /* [Pipelined fetches] The leader sends from the session's send offset. Only the fetch offset counts as replicated. */
-#define MaySendPiece(b) (Connected(b) && replica[b].sendOffset < End(Log(LeaderOf(b))) && replica[b].piece[1].record == 0)
+#define MaySendPiece(b) \
+  (Connected(b) && replica[b].sendOffset < End(Log(LeaderOf(b))) && replica[b].piece[1].record == 0)
 
 inline SendPiece(b) {
   printf("%d sends the piece at offset %d to %d\n", LeaderOf(b), replica[b].sendOffset, b);
@@ -595,10 +585,7 @@ inline SendPiece(b) {
   replica[b].piece[i].offset = replica[b].sendOffset;
   replica[b].piece[i].highWatermark = (followerReads -> replica[LeaderOf(b)].highWatermark : 0);
   replica[b].sendOffset++;
-  if
-  :: Mistake(13) -> NoteFetch(LeaderOf(b), b, replica[b].sendOffset, metadata.brokerEpoch[b])
-  :: else
-  fi
+  if :: Mistake(13) -> NoteFetch(LeaderOf(b), b, replica[b].sendOffset, metadata.brokerEpoch[b]) :: else fi
 }
 
 inline DropPiece(b) {
@@ -705,10 +692,7 @@ inline Stop(b) {
   GiveUpWrites(b);
   replica[b].role = DOWN;
   replica[b].highWatermark = 0;
-  if
-  :: lateImageFor == b -> DropLateImage()
-  :: else
-  fi
+  if :: lateImageFor == b -> DropLateImage() :: else fi
 }
 
 inline CutPower(b) {
@@ -724,20 +708,14 @@ inline CutPower(b) {
 inline Register(b) {
   printf("%d starts with %d records, and registers\n", b, End(Log(b)));
   replica[b].role = IDLE;
-  if
-  :: Mistake(8) -> TakeRole(b, metadata)
-  :: else
-  fi;
+  if :: Mistake(8) -> TakeRole(b, metadata) :: else fi;
   Consider();
   Fence(b);
   metadata.brokerEpoch[b]++;
   unclean = (replica[b].lostPower && !Mistake(11) -> Only(b) : 0);
   replica[b].lostPower = false;
   Decide();
-  if
-  :: !Mistake(8) -> TakeRole(b, metadata)
-  :: else
-  fi
+  if :: !Mistake(8) -> TakeRole(b, metadata) :: else fi
 }
 
 /* ---- Steps ---- */
@@ -774,10 +752,7 @@ inline Register(b) {
 
 inline Spend(kind) {
   kind--; faultsLeft--;
-  if
-  :: faultsLeft == 0 -> EndFaults()
-  :: else
-  fi
+  if :: faultsLeft == 0 -> EndFaults() :: else fi
 }
 
 inline EndFaults() {
@@ -810,15 +785,13 @@ proctype Broker(byte me) provided (Unhurried) {
 
   /* The end of a broker's session is a fault only if its process still runs. */
   :: d_step { !In(me, metadata.fenced) && (!Up(me) || May(silences)) ->
-       if
-       :: Up(me) -> Spend(silences)
-       :: else
-       fi;
+       if :: Up(me) -> Spend(silences) :: else fi;
        printf("the controller fences %d\n", me);
        Consider(); Fence(me); Decide() }
   :: d_step { May(kills) && Up(me) -> Spend(kills); printf("%d is killed\n", me); Stop(me) }
-  :: d_step { May(powerCuts) && !replica[me].lostPower -> Spend(powerCuts); printf("%d loses power\n", me); CutPower(me) }
-  :: atomic {
+  :: d_step { May(powerCuts) && !replica[me].lostPower ->
+       Spend(powerCuts); printf("%d loses power\n", me); CutPower(me) }
+  :: atomic { /* a start without the records that the power failure has taken */
        if
        :: d_step { MayLoseFrom(me, 0) -> Truncate(me, 0) }
        :: d_step { MayLoseFrom(me, 1) -> Truncate(me, 1) }
@@ -877,7 +850,7 @@ proctype Network() provided (Unhurried) {
        Compare(lateFetch.leader, lateFetch.log);
        if
        :: Serves(lateFetch.leader, lateFetch.follower, lateFetch.leaderEpoch) && !diverges &&
-          lateFetch.brokerEpoch >= View(lateFetch.leader).brokerEpoch[lateFetch.follower] ->
+          (lateFetch.brokerEpoch >= View(lateFetch.leader).brokerEpoch[lateFetch.follower] || Mistake(27)) ->
          NoteFetch(lateFetch.leader, lateFetch.follower, End(lateFetch.log), lateFetch.brokerEpoch)
        :: else
        fi;
@@ -893,10 +866,7 @@ proctype Operator() provided (Unhurried) {
        Spend(blackouts);
        printf("the power fails everywhere\n");
        for (turn : 0 .. 2) { CutPower(turn) }
-       if
-       :: lastAct -> EndFaults(); writesLeft = 0
-       :: else
-       fi }
+       if :: untilBlackout -> EndFaults(); writesLeft = 0 :: else fi }
   :: atomic { May(minChanges) ->
        if
        :: configuredMin != 1 -> value = 1
@@ -930,7 +900,9 @@ proctype Operator() provided (Unhurried) {
 /* The replicas that may be elected. The controller cannot know of a power failure until the broker registers again. */
 #define Trusted(b) (In(b, metadata.isr | eligible) && !replica[b].lostPower)
 #define Stores(log, id) (At(log, writes[id].offset) == writes[id].record)
-#define AgreeAt(x, y, offset) (At(x, offset) == 0 || EpochAt(x, offset) != EpochAt(y, offset) || SameBelow(x, y, offset + 1))
+#define HasDenied(b, id) (LeadsIn(b, writes[id].deniedIn) && Stores(Log(b), id))
+#define AgreeAt(x, y, offset) \
+  (At(x, offset) == 0 || EpochAt(x, offset) != EpochAt(y, offset) || SameBelow(x, y, offset + 1))
 
 inline CheckInvariants() {
   for (i : 0 .. 2) {
@@ -947,10 +919,9 @@ inline CheckInvariants() {
     /* [writes.md, What acks promises] An acknowledged record is committed, at its offset. */
     Require(acknowledged_stay, writes[i].outcome != ACKNOWLEDGED || Stores(committed, i));
 
-    /* [A change of leader] The successor lacks a write that was failed. Mistake 23 promises that of all later leaders. */
+    /* [A change of leader] The successor lacks a failed write. Mistake 23 promises that of all later leaders. */
     Require(errors_are_true, writes[i].outcome != NOT_STORED
-      || !((LeadsIn(0, writes[i].deniedIn) && Stores(Log(0), i)) || (LeadsIn(1, writes[i].deniedIn) && Stores(Log(1), i))
-        || (LeadsIn(2, writes[i].deniedIn) && Stores(Log(2), i)) || (Mistake(23) && Stores(committed, i))))
+      || !(HasDenied(0, i) || HasDenied(1, i) || HasDenied(2, i) || (Mistake(23) && Stores(committed, i))))
   }
 
   /* [replicas.md, Durability] Committed records survive the loss of min.insync.replicas - 1 brokers. */
@@ -991,10 +962,7 @@ proctype Properties() {
   do
   :: d_step {
        CheckInvariants();
-       if
-       :: !safetyOnly -> CheckRecovery()
-       :: else
-       fi }
+       if :: !safetyOnly -> CheckRecovery() :: else fi }
   od
 }
 
@@ -1007,7 +975,7 @@ init {
       mistake = setting("mistake"); flush = setting("flush"); acksOne = setting("acks-1");
       minAcksAll = setting("min-acks"); inDoubt = setting("in-doubt"); pipelined = setting("pipelined");
       holdBack = setting("hold-back"); followerReads = setting("follower-reads");
-      prompt = setting("prompt-images"); lastAct = setting("until-blackout"); safetyOnly = setting("safety-only");
+      prompt = setting("prompt-images"); untilBlackout = setting("until-blackout"); safetyOnly = setting("safety-only");
       now.kills = setting("kill"); now.powerCuts = setting("power"); now.blackouts = setting("blackout");
       now.silences = setting("silence"); now.lags = setting("lag"); now.lostProposals = setting("lost-proposal");
       now.lateFetches = setting("late-fetch"); now.lateImages = setting("late-image"); now.skips = setting("skip");

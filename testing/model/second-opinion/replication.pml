@@ -223,7 +223,7 @@ inline EndReassignment() {
   if
   :: (adding | removing) != 0 && Minus(adding, reach) == 0 && Size(reach & target) >= MinIsrOf(target) ->
     printf("  the reassignment ends\n");
-    newEpoch = (removing != 0 && !Mistake(25)); /* [Epochs] */
+    newEpoch = newEpoch || removing != 0;
     metadata.replicas = target; adding = 0; removing = 0;
     newIsr = newIsr & target; eligible = eligible & target;
     changed = true;
@@ -253,10 +253,10 @@ inline Decide() {
 
   /* [Epochs] Partition epochs are compared only within a leader epoch, so here they begin again with each. */
   if
-  :: metadata.leader != oldLeader || newEpoch ->
+  :: metadata.leader != oldLeader || (newEpoch && !Mistake(25)) ->
     metadata.leaderEpoch++;
     metadata.partitionEpoch = 0;
-    lastLeader = (metadata.leader == NOBODY -> oldLeader : NOBODY)
+    lastLeader = (metadata.leader != NOBODY -> NOBODY : (oldLeader != NOBODY -> oldLeader : lastLeader))
   :: else ->
     changed = changed || newIsr != metadata.isr || eligible != oldEligible;
     metadata.partitionEpoch = metadata.partitionEpoch + (changed && metadata.leader != NOBODY)
@@ -844,13 +844,13 @@ proctype Network() provided (Unhurried) {
        Judge(lateProposal);
        CopyProposal(lateProposal, blank) }
 
-  /* [Epochs] The broker epoch rejects the fetches of an earlier process. Nobody reads the response. */
+  /* [Epochs] A leader ignores a fetch if it has seen a later process of that follower. Nobody reads the response. */
   :: d_step { lateFetch.follower != NOBODY ->
        printf("the late fetch of %d arrives\n", lateFetch.follower);
        Compare(lateFetch.leader, lateFetch.log);
        if
        :: Serves(lateFetch.leader, lateFetch.follower, lateFetch.leaderEpoch) && !diverges &&
-          (lateFetch.brokerEpoch >= View(lateFetch.leader).brokerEpoch[lateFetch.follower] || Mistake(27)) ->
+          (lateFetch.brokerEpoch >= replica[lateFetch.leader].fetchBrokerEpoch[lateFetch.follower] || Mistake(27)) ->
          NoteFetch(lateFetch.leader, lateFetch.follower, End(lateFetch.log), lateFetch.brokerEpoch)
        :: else
        fi;
@@ -887,6 +887,8 @@ proctype Operator() provided (Unhurried) {
          Spend(reassignments);
          printf("the partition is reassigned to {%d%d%d}\n", In(0, value), In(1, value), In(2, value));
          Consider();
+         target = Minus(adding, value | metadata.isr | eligible | (Only(lastLeader) & 7)); /* these go at once */
+         metadata.replicas = Minus(metadata.replicas, target); newEpoch = (target != 0);
          adding = (adding & value) | Minus(value, metadata.replicas); removing = Minus(metadata.replicas, value);
          metadata.replicas = metadata.replicas | value;
          changed = true;

@@ -16,11 +16,13 @@ import org.apache.kafka.common.Uuid;
 /**
  * A topic of a restore.
  *
+ * @param savedName its name in the point
  * @param defaults those of its former brokers
  * @param partitions what it gets, by partition number
  * @param wasFinished whether an earlier run has finished it
  */
-record PlannedTopic(RestoreTarget target, Map<String, String> defaults, List<SavedRange> partitions,
+record PlannedTopic(RestoreTarget target, String savedName, Map<String, String> defaults,
+        List<SavedRange> partitions,
         boolean wasFinished) {
     String name() {
         return target.getName();
@@ -36,11 +38,11 @@ record PlannedTopic(RestoreTarget target, Map<String, String> defaults, List<Sav
 
     PlannedTopic withoutExpiry() {
         return new PlannedTopic(target.toBuilder().putConfigs(TopicKeys.RETENTION_MS.name(), "-1").build(),
-                defaults, partitions, wasFinished);
+                savedName, defaults, partitions, wasFinished);
     }
 
     PlannedTopic withPartitions(List<SavedRange> others) {
-        return new PlannedTopic(target, defaults, others, wasFinished);
+        return new PlannedTopic(target, savedName, defaults, others, wasFinished);
     }
 
     /** Turns the former defaults into configs of the topic where this cluster has others. */

@@ -5,6 +5,7 @@ import io.tidemark.broker.backup.store.HistoryFork;
 import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -199,12 +200,16 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
     private RestorePoint lastWith(String topic, RestorePoint newest) throws IOException {
         BlockReader blocks = new BlockReader(catalog.store(), newest.getHistory());
         RestorePoint point = newest;
-        while (blocks.topicsOf(point).stream().noneMatch(each -> each.getName().equals(topic))) {
+        String nearest = "";
+        for (List<SavedTopic> topics = blocks.topicsOf(point); topics.stream()
+                .noneMatch(each -> each.getName().equals(topic)); topics = blocks.topicsOf(point)) {
+            if (nearest.isEmpty())
+                nearest = TopicChoice.nearestName(topic, topics);
             PointName previous = PointName.of(point).previous();
             if (newest.getNumber() - previous.number() >= MAX_POINTS || !catalog.has(previous))
                 throw new IOException(
-                        "No restore point from %s to %s has the topic %s: check the name, or use --at or --history."
-                                .formatted(PointName.of(point), PointName.of(newest), topic));
+                        "No restore point from %s to %s has the topic %s: check the name%s, or use --at or --history."
+                                .formatted(PointName.of(point), PointName.of(newest), topic, nearest));
             point = catalog.read(previous);
         }
         return point;

@@ -66,7 +66,8 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
                 state.setRestoredUntilMs(arguments.getUntilMs());
             RestoreTarget target = target(each, choice, arguments, image).setState(state).build();
             topics.add(
-                    new PlannedTopic(target, each.getDefaultsMap(), partitions, wasFinished(target, image)));
+                    new PlannedTopic(target, each.getName(), each.getDefaultsMap(), partitions,
+                            wasFinished(target, image)));
         }
         return new RestorePlan(point, topics, topics.stream().flatMap(RestorePlan::lostLogs).toList(),
                 ranges.cause());

@@ -34,6 +34,14 @@ final class SavedRanges {
         return Optional.ofNullable(byPartition.get(id));
     }
 
+    /**
+     * Whether a partition that the point lacks was certainly added later. A whole topic may have been excluded from the
+     * point, or deleted and then undeleted.
+     */
+    boolean precedes(PartitionId absent) {
+        return damage.isEmpty() && byPartition.containsKey(new PartitionId(absent.topicId(), 0));
+    }
+
     /** Returns the ranges of a topic by partition number. */
     List<SavedRange> of(SavedTopic topic, boolean skipsDamage) throws DamagedObjectException {
         List<SavedRange> ranges = new ArrayList<>();

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.Uuid;
 
 /**
  * Limits the logs of a plan to a time. Each ends before its first record or marker with a later timestamp, but has all
- * that the previous point has. A transaction that this splits is aborted everywhere. Used once, by the thread of its job.
+ * that the previous point has. A transaction that this may split is aborted everywhere. Used once, by the thread of its job.
  */
 final class TimeCut {
     /** The cut of one log. */
@@ -56,6 +57,8 @@ final class TimeCut {
                     if (extent.getMaxTimestampMs() > untilMs)
                         lowerTo(extent.getFirstTimestampMs() > untilMs ? extent.getBaseOffset()
                                 : extent.getEndOffset());
+                    if (extent.getEndOffset() > endOffset && hasSeveralLogs)
+                        transactions.loseExcluded(id);
                 }
             });
         }
@@ -79,6 +82,10 @@ final class TimeCut {
     private final Map<PartitionId, LogCut> cuts = new LinkedHashMap<>();
     private final Set<Uuid> trimmedTopics = new HashSet<>();
 
+    /** The logs that may have had records at the previous point, although that does not say where they ended. */
+    private final Set<PartitionId> withoutFloor = new HashSet<>();
+    private boolean hasSeveralLogs;
+
     TimeCut(LogScan scan, long untilMs) {
         this.scan = scan;
         this.untilMs = untilMs;
@@ -87,29 +94,48 @@ final class TimeCut {
     /** @param earlier the logs of the previous point, if that is not later than the time */
     RestorePlan apply(RestorePlan plan, Optional<SavedRanges> earlier) throws IOException {
         Set<Uuid> topics = plan.topics().stream().map(PlannedTopic::savedId).collect(Collectors.toSet());
+        hasSeveralLogs = plan.topics().stream().mapToInt(each -> each.partitions().size()).sum() > 1;
         scan.blocks().forEachLog(plan.point(), log -> {
             if (topics.contains(PartitionId.of(log).topicId()))
-                add(log, earlier.flatMap(each -> each.find(PartitionId.of(log))));
+                add(log, earlier);
         });
         scan.downloads().drain();
-        if (transactions.hasExcluded()) {
-            for (LogCut each : cuts.values())
-                scan.start(each.log, each.floorOffset, each.endOffset,
-                        batch -> transactions.findIncluded(each.id, batch));
-            scan.downloads().drain();
-        }
+        if (transactions.hasExcluded())
+            findIncluded();
         if (cuts.values().stream().allMatch(each -> each.endOffset == each.log.getStartOffset()))
             throw new IOException(
                     "The restore point %s has no record of %s that is as old as %s: check the time, or use --at."
-                            .formatted(PointName.of(plan.point()), RestorePlan.namesOf(plan.topics()),
+                            .formatted(PointName.of(plan.point()),
+                                    RestorePlan.listOf(
+                                            plan.topics().stream().map(PlannedTopic::savedName).toList()),
                                     Instant.ofEpochMilli(untilMs)));
         return new RestorePlan(plan.point(), plan.topics().stream().map(this::limited).toList(),
                 Stream.concat(plan.limits().stream(), limits()).toList(), plan.lossCause());
     }
 
-    private void add(SavedLog log, Optional<SavedRange> earlier) throws IOException {
+    private void findIncluded() throws IOException {
+        for (LogCut each : cuts.values())
+            scan.start(each.log, each.floorOffset, each.endOffset,
+                    batch -> transactions.findIncluded(each.id, batch));
+        scan.downloads().drain();
+        // A commit in a log without a floor may precede the previous point, and so may the rest of its transaction.
+        Optional<LongPredicate> unbounded = transactions.affectedIn(withoutFloor);
+        if (unbounded.isEmpty())
+            return;
+        for (LogCut each : cuts.values())
+            scan.start(each.log, each.log.getStartOffset(), each.floorOffset, batch -> {
+                if (unbounded.get().test(batch.producerId()))
+                    transactions.findIncluded(each.id, batch);
+            });
+        scan.downloads().drain();
+    }
+
+    private void add(SavedLog log, Optional<SavedRanges> previous) throws IOException {
+        Optional<SavedRange> earlier = previous.flatMap(each -> each.find(PartitionId.of(log)));
         LogCut cut = new LogCut(log, earlier.map(SavedRange::endOffset).orElse(0L));
         cuts.put(cut.id, cut);
+        if (earlier.isEmpty() && previous.filter(each -> !each.precedes(cut.id)).isPresent())
+            withoutFloor.add(cut.id);
         if (earlier.filter(each -> each.startOffset() < log.getStartOffset()).isPresent())
             trimmedTopics.add(cut.id.topicId());
         cut.findEnd();
@@ -140,7 +166,7 @@ final class TimeCut {
     }
 
     private Stream<LogLimit> limits() {
-        Map<PartitionId, Map<Long, Long>> aborts = transactions.decide();
+        Map<PartitionId, Map<Long, Long>> aborts = transactions.aborts();
         return cuts.values().stream()
                 .map(each -> LogLimit.newBuilder().setTopicId(each.log.getTopicId())
                         .setPartition(each.id.partition()).setEndOffset(each.endOffset)
@@ -160,9 +186,10 @@ final class TimeCut {
         if (!trimmed.isEmpty())
             warnings.add("The oldest records of " + RestorePlan.namesOf(trimmed)
                     + " were deleted between the two points, and are not restored. --at has them.");
-        if (transactions.hasInferred())
-            warnings.add("A producer of the older transaction protocol was committing around that time. "
-                    + "The times of its markers have decided which of them form one transaction.");
+        transactions.warning().ifPresent(each -> warnings.add(each + " To get them, and all else up to "
+                + Instant.ofEpochMilli(plan.point().getTimeMs()) + ", use --point "
+                + PointName.of(plan.point())
+                + " without --until."));
         return warnings;
     }
 }

@@ -4,6 +4,7 @@ import com.google.re2j.PatternSyntaxException;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedTopic;
+import io.tidemark.common.config.key.NearestName;
 import io.tidemark.common.status.RestoreArguments;
 import io.tidemark.common.text.ClientPattern;
 import java.io.IOException;
@@ -57,12 +58,19 @@ final class TopicChoice {
         if (chosen.isEmpty() && !isCluster())
             throw new IOException("The restore point " + PointName.of(point) + " has no topic "
                     + (arguments.hasTopic() ? arguments.getTopic() + ": check the name"
+                            + nearestName(arguments.getTopic(), saved)
                             : "whose whole name matches '" + arguments.getTopicPattern()
                                     + "': check the regular expression")
                     + (arguments.hasUntilMs()
                             ? ". If the topic was deleted before this point, use --at instead of --until."
                             : ", or choose another point."));
         return chosen;
+    }
+
+    /** Returns a question in brackets if a saved topic has a similar name, and else an empty text. */
+    static String nearestName(String given, List<SavedTopic> saved) {
+        return NearestName.of(given, saved.stream().map(SavedTopic::getName).toList())
+                .map(each -> " (did you mean " + each + "?)").orElse("");
     }
 
     String nameHere(String savedName) throws IOException {

@@ -47,6 +47,10 @@ final class HandmadePoint {
             saved = SavedLog.newBuilder().setTopicId(TOPIC_ID.toString()).setPartition(partition);
         }
 
+        long nextOffset() {
+            return nextOffset;
+        }
+
         /** Adds one compressed batch with a record for each timestamp. */
         HandmadeLog plain(long... timesMs) {
             return add(MemoryRecords.withRecords(nextOffset, Compression.gzip().build(), 0, records(timesMs)),

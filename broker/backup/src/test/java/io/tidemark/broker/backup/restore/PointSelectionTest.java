@@ -68,7 +68,9 @@ class PointSelectionTest {
         assertThat(selected()).isEqualTo(3);
 
         arguments.setTopic("");
-        assertThatThrownBy(this::selected).hasMessageContaining("check the name");
+        assertThatThrownBy(this::selected).hasMessageContaining("check the name,");
+        arguments.setTopic("oders");
+        assertThatThrownBy(this::selected).hasMessageContaining("did you mean orders?");
     }
 
     @Test

@@ -43,7 +43,7 @@ class RestoreSpaceTest {
     private static PlannedTopic topic(String name, int replicas, long... sizes) {
         return new PlannedTopic(
                 RestoreTarget.newBuilder().setName(name).setReplicationFactor(replicas).build(),
-                Map.of(),
+                name, Map.of(),
                 LongStream.of(sizes).mapToObj(each -> new SavedRange(0, 0, 1, 0, each * MIB)).toList(),
                 false);
     }

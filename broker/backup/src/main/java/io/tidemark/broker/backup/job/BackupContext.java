@@ -60,11 +60,7 @@ public record BackupContext(BrokerContext broker, MirrorController controller, O
 
     /** Returns a window for the downloads of records. */
     public TransferWindow newDownloads(BackupJob job) {
-        return throttled(downloads, job);
-    }
-
-    private TransferWindow throttled(TransferThrottle throttle, BackupJob job) {
-        return new TransferWindow(transfers, windowBytes, bytes -> throttle.admit(bytes, job::pause));
+        return new TransferWindow(transfers, windowBytes, bytes -> downloads.admit(bytes, job::pause));
     }
 
     public BlockReader reader(String history) {
@@ -72,7 +68,9 @@ public record BackupContext(BrokerContext broker, MirrorController controller, O
     }
 
     public BlockWriter newWriter(PointName point, BackupJob job) {
-        return new BlockWriter(store, point, throttled(uploads, job), broker.randomness());
+        return new BlockWriter(store, point,
+                new TransferWindow(transfers, windowBytes, new UploadProgress(uploads, job::pause, job)),
+                broker.randomness());
     }
 
     /** Has the controllers make a change, waits until this broker has it, and returns the parts that they left out. */

@@ -81,10 +81,7 @@ record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
                 LogRead read = leader.run(job, "the disk, the remote storage or the repair",
                         partition -> locate(partition, offset), PinnedLog::release);
                 try {
-                    ByteBuffer batches = read instanceof LogRead.Records(LogRegion region) ? copy(region)
-                            : emptyBatch();
-                    job.advance(batches.remaining());
-                    return batches;
+                    return read instanceof LogRead.Records(LogRegion region) ? copy(region) : emptyBatch();
                 } finally {
                     release(read);
                 }

@@ -130,7 +130,8 @@ final class BackupJobs {
         else if (request.getMeasuresDisks() && request.hasRestoreStep())
             disks.measure(request.getRestoreStep(), respond);
         else
-            queueOf(request.getOperationCase()).handle(request, job -> run(request, job), respond);
+            queueOf(request.hasExpire() ? BackupRequest.OperationCase.CREATE : request.getOperationCase())
+                    .handle(request, job -> run(request, job), respond);
     }
 
     /** On the thread of the job. */
@@ -139,6 +140,7 @@ final class BackupJobs {
         return switch (request.getOperationCase()) {
             case LIST -> selection.list(request.getList().getLimit(), context.newWindow());
             case CREATE -> forks.after(schedule.create(job, request.getCreate().getFull()));
+            case EXPIRE -> schedule.expire(job, request.getExpire().getDryRun());
             case VERIFY -> forks.after(verify(job, selection.toVerify(request.getVerify())));
             case RESTORE -> forks.after(restore(request, job));
             case POINT_STEP -> responseOf(points.run(PointStep.parseFrom(request.getPointStep()), job));
@@ -180,7 +182,7 @@ final class BackupJobs {
                 .setRetentionMs(context.config(BackupKeys.BACKUP_RETENTION_MS))
                 .setStoresSecrets(context.config(BackupKeys.BACKUP_PASSPHRASE).isPresent())
                 .setCoordinatorId(schedule.coordinatorId()).setProblem(schedule.problem())
-                .setNewestAgeMs(schedule.ageMs())
+                .setNewestAgeMs(schedule.ageMs()).setLongerRetention(schedule.longerRetention())
                 .setRestoringTopicCount(image.mirrors().beingRestored().size())
                 .setRestores(restoreCoordinator.unfinished(image));
         status.setDamage(DamageMemory.describeUnreplaced(image.backup()))

@@ -20,7 +20,7 @@ final class BackupStatusCommand extends ConnectingCommand {
             Optional<String> newestPoint,
             Optional<Long> timeMs, Optional<Long> ageMs, Optional<String> running, Optional<String> problem,
             int restoringTopics, Optional<String> damage, Optional<String> earlierDamage,
-            Optional<String> newHistory, Optional<String> secondWriter) {}
+            Optional<String> newHistory, Optional<String> secondWriter, Optional<String> longerRetention) {}
 
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;
@@ -49,7 +49,7 @@ final class BackupStatusCommand extends ConnectingCommand {
                 unlessEmpty(status.getProblem()), status.getRestoringTopicCount(),
                 unlessEmpty(status.getDamage()),
                 unlessEmpty(status.getEarlierDamage()), unlessEmpty(status.getNewHistory()),
-                unlessEmpty(status.getSecondWriter()));
+                unlessEmpty(status.getSecondWriter()), unlessEmpty(status.getLongerRetention()));
     }
 
     private static Optional<String> unlessEmpty(String text) {
@@ -75,6 +75,7 @@ final class BackupStatusCommand extends ConnectingCommand {
         line.earlierDamage().ifPresent(each -> row("Older points", each));
         line.newHistory().ifPresent(each -> row("New history", each));
         line.secondWriter().ifPresent(each -> row("Second writer", each));
+        line.longerRetention().ifPresent(each -> row("Kept longer", each));
         if (line.restoringTopics() > 0)
             row("Restore", ConsoleText.count(line.restoringTopics(), "topic")
                     + " unfinished; if no restore is running, repeat its command");

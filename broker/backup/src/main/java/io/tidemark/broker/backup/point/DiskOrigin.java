@@ -11,6 +11,12 @@ public interface DiskOrigin {
     /** Says why the directories are copies of the recorded ones. */
     Optional<String> evidenceOfCopy() throws IOException;
 
+    /**
+     * Identifies the directories together with the boot of their machine and the mounts of their volumes, which a snapshot
+     * of those volumes does not share. Nothing if the system has no such ids.
+     */
+    Optional<String> mounts();
+
     /** Records the directories as the original ones. */
     void record();
 }

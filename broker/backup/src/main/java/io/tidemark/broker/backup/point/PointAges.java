@@ -124,8 +124,11 @@ final class PointAges {
         long last = Long.MAX_VALUE;
         for (HistoryFork fork : branches.stream().filter(HistoryFork::claimsParent).toList()) {
             long expired = fork.retentionMs() < 0 ? 0 : lastAsOldAs(fork.retentionMs(), newestPoint, catalog);
-            if (expired <= fork.parentNumber() && catalog.has(fork.parent()))
-                last = Math.min(last, expired);
+            // Its last point here has been its newest one until the fork.
+            boolean isClaimed = expired <= fork.parentNumber()
+                    || clock.agreedMs() - fork.timeMs() < fork.retentionMs();
+            if (isClaimed && catalog.has(fork.parent()))
+                last = Math.min(last, Math.min(expired, fork.parentNumber()));
         }
         return last;
     }

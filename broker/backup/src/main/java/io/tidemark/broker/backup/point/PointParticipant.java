@@ -31,6 +31,7 @@ public final class PointParticipant {
     private final BackupContext context;
     private final CutSources sources;
     private final DiskOrigin origin;
+    private Optional<String> mounts = Optional.empty();
     private final KnownCopies copies;
     private @Nullable LocalCut cut;
     private int lastPhase;
@@ -92,9 +93,14 @@ public final class PointParticipant {
 
     private void reportOrigin(StepResult.Builder result) throws IOException {
         Optional<String> evidence = isOriginal ? Optional.empty() : origin.evidenceOfCopy();
-        if (evidence.isPresent())
+        if (evidence.isPresent()) {
             result.addEvidenceOfCopies("broker " + context.brokerId() + ": " + evidence.get());
-        else if (isOriginal || origin.isRecorded())
+            return;
+        }
+        // They cannot change under open logs, and a disk that stalls later must not hold up each point here.
+        mounts = mounts.or(origin::mounts);
+        mounts.ifPresent(result::addMounts);
+        if (isOriginal || origin.isRecorded())
             result.addOriginalBrokers(context.brokerId());
     }
 
@@ -119,7 +125,7 @@ public final class PointParticipant {
                         .filter(each -> topics.contains(each.id().topicId()))
                         .flatMap(each -> PinnedLog.markOf(each).stream()).toList(), done));
         copies.prepare(step, led.stream().map(each -> PartitionId.of(each.id())).toList());
-        job.expect(led.stream().mapToLong(each -> each.bytesFrom(copies.of(each.id()).getEndOffset())).sum());
+        job.expect(uncopiedBytes(led));
         LogUploader uploader = newUploader(step, job);
         for (CopiedLog.LogMark each : led) {
             SavedRange copy = SavedRange.of(copies.of(each.id()));
@@ -128,6 +134,10 @@ public final class PointParticipant {
         }
         uploader.writer().flush();
         copies.addUploaded(uploader.writer().uploadedBytes());
+    }
+
+    private long uncopiedBytes(List<CopiedLog.LogMark> logs) {
+        return logs.stream().mapToLong(each -> each.bytesFrom(copies.of(each.id()).getEndOffset())).sum();
     }
 
     private void copyBulkOf(CopiedLog.LogMark led, LogUploader uploader, BackupJob job) throws IOException {
@@ -151,6 +161,7 @@ public final class PointParticipant {
             List<CopiedLog> logs = noted.logs().stream().map(each -> each.open(context.broker(), job))
                     .toList();
             copies.prepare(step, logs.stream().map(each -> PartitionId.of(each.mark().id())).toList());
+            job.expect(uncopiedBytes(logs.stream().map(CopiedLog::mark).toList()));
             LogUploader uploader = newUploader(step, job);
             List<SavedLog> saved = uploader.copyRest(logs, each -> copies.of(each.mark().id()));
             copies.finish(step, saved);

@@ -3,6 +3,7 @@ package io.tidemark.broker.backup.point;
 import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.store.HistoryFork;
 import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.PointTerms;
 import io.tidemark.common.metadata.record.LostObject;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Optional;
  * @param fork why the attempt begins a history, if that needs a reason
  * @param lostObjects the objects that it replaces
  */
-record PointPlan(PointStep step, Optional<HistoryFork> fork, List<LostObject> lostObjects) {
+record PointPlan(PointStep step, Optional<HistoryFork> fork, List<LostObject> lostObjects, PointTerms terms) {
     PointName name() {
         return KnownCopies.pointOf(step);
     }

@@ -9,6 +9,7 @@ import io.tidemark.broker.backup.store.BackupKeys;
 import io.tidemark.broker.backup.store.HistoryFork;
 import io.tidemark.broker.backup.store.ObjectLoss;
 import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.PointTerms;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.LostObjects;
 import io.tidemark.common.metadata.image.QuorumRecovery;
@@ -45,7 +46,22 @@ record PointPlanner(BackupContext context, BrokerErrands errands, DamageSearch d
             step.clearParentAttempt();
         step.addAllLostObjects(lost.stream().map(ObjectLoss::idOf).toList());
         return new PointPlan(begin(step, state),
-                cause.map(each -> forkOf(step.getHistory(), image, each, evidence.orElse(""))), lost);
+                cause.map(each -> forkOf(step.getHistory(), image, each, evidence.orElse(""))), lost,
+                PointTerms.newBuilder().setRetentionMs(context.config(BackupKeys.BACKUP_RETENTION_MS))
+                        .addAllMounts(origins.getMountsList()).build());
+    }
+
+    /** Returns the metadata, unless the next point would not continue the history of its newest one. */
+    BackupChanged requireWriter() throws IOException {
+        ClusterImage image = context.synchronize(job);
+        boolean isCopy = BrokerErrands.evidenceOfCopy(errands.run(job, PointStep.Errand.REPORT_ORIGIN))
+                .isPresent();
+        if (!image.backup().hasNewest()
+                || new PointSuccession(context.catalog(), context.broker().randomness())
+                        .causeOfFork(image.backup(), QuorumRecovery.id(image), isCopy).isPresent())
+            throw new IOException("This cluster has no history that only it writes, so it deletes no point. "
+                    + "'tidemark backup create' begins one.");
+        return image.backup();
     }
 
     private void adopt(Optional<PointIdentity> unrecorded) throws IOException {

@@ -6,11 +6,15 @@ import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.store.BackupKeys;
 import io.tidemark.broker.backup.store.PointExpiry;
 import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.PointTerms;
+import io.tidemark.broker.backup.store.RetentionChanges;
 import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.PointIdentity;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.status.ExpirySummary;
 import java.io.IOException;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,7 @@ final class PointRetention {
     private long nextExpiryMs;
     private long nextRescueMs;
     private @Nullable PointName discarded;
+    private volatile String notice = "";
 
     PointRetention(BackupContext context, BrokerErrands errands, PointAges ages,
             PointSchedule.Verification verification) {
@@ -43,12 +48,44 @@ final class PointRetention {
         nextRescueMs = nextExpiryMs;
     }
 
+    /** Why the last expiry has kept points beyond the configured time; empty if it has not. On any thread. */
+    String notice() {
+        return notice;
+    }
+
     /** @param newest a point that this cluster has just completed */
-    void expire(BackupJob job, PointIdentity newest) throws IOException {
+    void expire(BackupJob job, PointIdentity newest, PointTerms terms) throws IOException {
         if (retentionMs < 0 || context.clock().monotonicMs() < nextExpiryMs)
             return;
-        delete(job, newest, lastExpired(newest));
+        delete(job, newest, lastExpiredForAll(newest, terms));
         nextExpiryMs = afterExpiryInterval();
+    }
+
+    /** Applies the configured time to all points so far, as the operator of the history's writer has asked. */
+    ExpirySummary shorten(BackupJob job, BackupChanged state, boolean isDryRun) throws IOException {
+        if (retentionMs < 0)
+            throw new IOException(
+                    "With backup.retention.ms=-1 no point expires: set a time on all brokers first.");
+        PointName newest = PointName.of(state.getNewest());
+        long base = lastExpired(state.getNewest());
+        if (!DamageMemory.describeUnreplaced(state).isEmpty() || !mayExpireBefore(job, base, newest))
+            throw new IOException("The newest restore point " + newest
+                    + " is damaged, so the earlier ones stay: run 'tidemark backup create' first.");
+        List<PointName> before = pointsOf(newest);
+        if (!isDryRun) {
+            // In this order, since the store may be full.
+            delete(job, state.getNewest(), base);
+            new RetentionChanges(context.store(), newest.history()).publish(newest.number(), retentionMs);
+            notice = "";
+        }
+        List<PointName> kept = isDryRun ? before.stream().filter(each -> each.number() >= base).toList()
+                : pointsOf(newest);
+        return ExpirySummary.newBuilder().setPointCount(before.size() - kept.size())
+                .setOldestPoint(kept.stream().findFirst().orElse(newest).toString()).build();
+    }
+
+    private List<PointName> pointsOf(PointName newest) throws IOException {
+        return context.catalog().list().getOrDefault(newest.history(), List.of());
     }
 
     /** Frees space after an attempt has failed, since a full store accepts no point; returns whether it has. */
@@ -70,14 +107,17 @@ final class PointRetention {
                 || context.clock().monotonicMs() < nextRescueMs
                 || context.catalog().findIntact(newest).isEmpty())
             return false;
-        long base = lastExpired(state.getNewest());
+        long base = lastExpiredForAll(state.getNewest(), failed.terms());
         if (base == 0)
             return false;
         nextRescueMs = afterExpiryInterval();
-        if (base == newest.number() && context.catalog().has(newest.previous())
-                && !verification.isIntact(job, context.catalog().read(newest)))
-            return false;
-        return delete(job, state.getNewest(), base);
+        return mayExpireBefore(job, base, newest) && delete(job, state.getNewest(), base);
+    }
+
+    /** A point that was not just made is verified before it becomes the only one. */
+    private boolean mayExpireBefore(BackupJob job, long base, PointName newest) throws IOException {
+        return base != newest.number() || !context.catalog().has(newest.previous())
+                || verification.isIntact(job, context.catalog().read(newest));
     }
 
     /**
@@ -104,15 +144,24 @@ final class PointRetention {
                 + Math.min(retentionMs / EXPIRIES_PER_RETENTION, MAX_EXPIRY_INTERVAL_MS);
     }
 
-    /** Returns the number of the last point before which nothing is needed, or 0. */
+    /** As {@link #lastExpired}, but also by the times with which the points were made. */
+    private long lastExpiredForAll(PointIdentity newest, PointTerms terms) throws IOException {
+        PromisedRetention.ExpiryLimit limit = new PromisedRetention(context.catalog(), ages, newest, terms)
+                .limit(lastExpired(newest));
+        notice = limit.notice();
+        return limit.base();
+    }
+
+    /** Returns the number of the last point before which nothing is needed by the configured time, or 0. */
     private long lastExpired(PointIdentity newest) throws IOException {
         long base = ages.lastAsOldAs(retentionMs, newest, context.catalog());
         if (base == 0)
             return 0;
         for (MirroredTopicChanged each : context.image().mirrors().beingRestored()) {
             PointName used = PointName.parse(each.getRestorePoint());
+            // A repeated restore up to a time must find the same ends, for which it reads the previous point too.
             if (used.history().equals(newest.getHistory()))
-                base = Math.min(base, used.number());
+                base = Math.min(base, used.number() - (each.hasRestoredUntilMs() ? 1 : 0));
         }
         return Math.min(base,
                 ages.lastUnclaimed(context.catalog().forks().branchesOf(newest.getHistory()), newest,

@@ -49,7 +49,7 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
             brokers.start(request(attempt, PointStep.Phase.ABANDON));
             throw e;
         }
-        if (!context.catalog().publish(point))
+        if (!context.catalog().publish(point, plan.terms()))
             throw new TransientFailure("Another broker has made a restore point meanwhile.");
         context.change(job, BackupChange.newBuilder().setComplete(PointSuccession.identityOf(point)));
         return point;

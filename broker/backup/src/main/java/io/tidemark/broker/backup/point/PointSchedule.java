@@ -14,6 +14,7 @@ import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SecretCipher;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.status.BackupResponse;
 import java.io.IOException;
@@ -108,6 +109,11 @@ public final class PointSchedule {
         return problem.textAt(context.image());
     }
 
+    /** Why points stay longer than the configured time; empty if none does. */
+    public String longerRetention() {
+        return retention.notice();
+    }
+
     public long failures() {
         return failures.get();
     }
@@ -137,7 +143,19 @@ public final class PointSchedule {
         notBeforeMs = beganMs + Math.min(context.config(BackupKeys.BACKUP_INTERVAL_MS), Integer.MAX_VALUE);
         conclude(job, made);
         return BackupResponse.newBuilder().addPoints(PointCatalog.summaryOf(point)).addAllWarnings(warnings)
-                .build();
+                .addAllWarnings(longerRetention().isEmpty() ? List.of() : List.of(longerRetention())).build();
+    }
+
+    /** Applies the configured retention time to the points that were made with a longer one, as the body of a job. */
+    public BackupResponse expire(BackupJob job, boolean isDryRun) throws IOException {
+        requireCoordinator();
+        BackupChanged state = new PointPlanner(context, errands, damage, job).requireWriter();
+        return BackupResponse.newBuilder().setExpiry(retention.shorten(job, state, isDryRun)).build();
+    }
+
+    private void requireCoordinator() throws TransientFailure {
+        if (coordinatorId() != context.brokerId())
+            throw new TransientFailure("Another broker makes the restore points now: try again.");
     }
 
     private List<String> warningsOf(MadePoint made) throws IOException {
@@ -169,8 +187,7 @@ public final class PointSchedule {
 
     private MadePoint attempt(BackupJob job, boolean isFull) throws IOException {
         for (int attempts = 1;; attempts++) {
-            if (coordinatorId() != context.brokerId())
-                throw new TransientFailure("Another broker makes the restore points now: try again.");
+            requireCoordinator();
             try {
                 return attemptOnce(job, isFull);
             } catch (TransientFailure e) {
@@ -193,8 +210,9 @@ public final class PointSchedule {
             if (!(e instanceof TransientFailure) && makeRoom(job, plan, e))
                 throw new TransientFailure(JobQueue.describe(e));
             if (PointRetention.showsFullStore(e))
-                throw new IOException("The store of backup.url is full (" + JobQueue.describe(e)
-                        + "), and nothing in it may be deleted yet: add space, or lower backup.retention.ms.",
+                throw new IOException(("The store of backup.url is full (" + JobQueue.describe(e)
+                        + "), and nothing in it may be deleted yet: add space, or lower backup.retention.ms. "
+                        + longerRetention()).strip(),
                         e);
             throw e;
         }
@@ -219,7 +237,7 @@ public final class PointSchedule {
                     JobQueue.describe(e));
         }
         try {
-            retention.expire(job, PointSuccession.identityOf(made.point()));
+            retention.expire(job, PointSuccession.identityOf(made.point()), made.plan().terms());
         } catch (IOException e) {
             report("Failed to delete expired restore points. ", e);
         }

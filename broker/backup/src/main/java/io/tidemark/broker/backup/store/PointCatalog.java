@@ -1,5 +1,6 @@
 package io.tidemark.broker.backup.store;
 
+import com.google.protobuf.MessageLite;
 import io.tidemark.common.status.PointSummary;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The restore points in a store. Safe on any thread.
@@ -57,9 +59,7 @@ public record PointCatalog(ObjectStore store, LongSupplier wallMs) {
     /** Throws a {@link DamagedObjectException} if the point is missing or damaged. */
     public RestorePoint read(PointName name) throws IOException {
         String object = name.objectName();
-        ByteBuffer payload = BlockKind.POINT.payloadOf(BlockReader.bytesOf(store, object, 0, MAX_POINT_BYTES),
-                object);
-        return BlockReader.decode(payload, RestorePoint.parser(), object).stream()
+        return BlockReader.decode(payloadOf(object), RestorePoint.parser(), object).stream()
                 .filter(each -> PointName.of(each).equals(name)).findFirst()
                 .orElseThrow(() -> BlockKind.damaged(object, "it has the content of another object"));
     }
@@ -73,9 +73,29 @@ public record PointCatalog(ObjectStore store, LongSupplier wallMs) {
         }
     }
 
-    /** Stores a point unless its name is taken, and returns whether the store has this one. */
-    public boolean publish(RestorePoint point) throws IOException {
-        List<ByteBuffer> payload = BlockWriter.encode(List.of(point));
+    /** Returns nothing if the point is missing or damaged, or of a release up to 1.1.0. */
+    public Optional<PointTerms> termsOf(PointName name) throws IOException {
+        try {
+            return BlockReader.decode(payloadOf(name.objectName()), PointTerms.parser(), name.objectName())
+                    .stream()
+                    .filter(PointTerms::hasRetentionMs).findFirst();
+        } catch (DamagedObjectException _) {
+            return Optional.empty();
+        }
+    }
+
+    private ByteBuffer payloadOf(String object) throws IOException {
+        return BlockKind.POINT.payloadOf(BlockReader.bytesOf(store, object, 0, MAX_POINT_BYTES), object);
+    }
+
+    /**
+     * Stores a point unless its name is taken, and returns whether the store has this one.
+     *
+     * @param terms one, or none for the form of releases up to 1.1.0
+     */
+    public boolean publish(RestorePoint point, PointTerms... terms) throws IOException {
+        List<ByteBuffer> payload = BlockWriter
+                .encode(Stream.<MessageLite>concat(Stream.of(point), Stream.of(terms)).toList());
         store.putIfAbsent(PointName.of(point).objectName(),
                 new JoinedContent(List.of(BlockKind.POINT.header(payload), payload.getFirst())));
         return read(PointName.of(point)).equals(point);

@@ -57,6 +57,8 @@ public record PointExpiry(ObjectStore store) {
         // In this order, an interruption leaves no point without its objects.
         store.delete(points);
         store.delete(objects);
+        if (!points.isEmpty())
+            new RetentionChanges(store, base.getHistory()).deleteBefore(base.getNumber());
         if (points.isEmpty() && objects.isEmpty())
             return false;
         LOG.info("Deleted {} restore points before {}, and {} objects", points.size(), PointName.of(base),

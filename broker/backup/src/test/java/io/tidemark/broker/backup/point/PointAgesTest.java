@@ -117,6 +117,17 @@ class PointAgesTest {
                 .containsOnly(Long.MAX_VALUE);
     }
 
+    @Test
+    void itsLastPointAgesOnlyFromTheFork() throws IOException {
+        hourlyPoints(10);
+        List<HistoryFork> forks = List.of(new HistoryFork(1, "ffffffffffff", ModelledBackup.HISTORY, 5,
+                HistoryFork.Cause.SECOND_WRITER, "", 0, 2 * HOUR_MS, clock.wallMs()));
+        assertThat(ages.lastUnclaimed(forks, newest, catalog)).isEqualTo(5);
+
+        hourlyPoints(2);
+        assertThat(ages.lastUnclaimed(forks, newest, catalog)).isEqualTo(Long.MAX_VALUE);
+    }
+
     private long unclaimed(HistoryFork.Cause cause, long retentionHours) throws IOException {
         return ages.lastUnclaimed(
                 List.of(new HistoryFork(1, "ffffffffffff", ModelledBackup.HISTORY, 5, cause, "", 0,

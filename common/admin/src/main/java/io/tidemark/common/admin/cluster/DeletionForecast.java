@@ -200,7 +200,7 @@ public final class DeletionForecast {
                 : "The backup still holds the records that its restore points have copied")
                 + (retentionMs < 0 ? ", and these points never expire (backup.retention.ms is -1)."
                         : ", until these points expire after " + Wording.duration(retentionMs)
-                                + " (backup.retention.ms).")));
+                                + " (backup.retention.ms), or the longer time with which they were made.")));
         if (retentionMs >= 0 && backup.getBackupOnRequest())
             sentences.add(
                     "Points expire only when a new one is made, which this cluster does only on request.");

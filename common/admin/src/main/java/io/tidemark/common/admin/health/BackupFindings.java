@@ -38,7 +38,9 @@ final class BackupFindings {
                 notice("backupNewHistory", "The backup has begun a new history.", status.getNewHistory(),
                         APART),
                 notice("backupSecondWriter", "The backup has a second writer.", status.getSecondWriter(),
-                        APART))
+                        APART),
+                notice("backupKeptLonger", "Restore points stay longer than backup.retention.ms.",
+                        status.getLongerRetention(), "'tidemark backup expire --dry-run' shows how many."))
                 .flatMap(Optional::stream);
     }
 

@@ -37,10 +37,11 @@ class BackupFindingsTest {
 
     @Test
     void damageAndForksAreNoticesOfTheirOwn() {
-        backupOf(1).setDamage("a").setEarlierDamage("b").setNewHistory("c").setSecondWriter("d");
+        backupOf(1).setDamage("a").setEarlierDamage("b").setNewHistory("c").setSecondWriter("d")
+                .setLongerRetention("e");
 
         assertThat(codes()).containsExactlyInAnyOrder("backupDamaged", "backupEarlierPointsDamaged",
                 "backupNewHistory",
-                "backupSecondWriter");
+                "backupSecondWriter", "backupKeptLonger");
     }
 }

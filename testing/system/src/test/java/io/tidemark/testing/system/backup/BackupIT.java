@@ -413,12 +413,17 @@ class BackupIT {
                     "backup", "create");
             InProcessCommand.run(node, "backup", "verify");
             Files.delete(obstacle);
+            assertThat(InProcessCommand.execute(node, "backup", "expire").out())
+                    .contains("Deleted 0 restore points", history + "-2");
+            assertThat(store.resolve("retention/" + history + "/000000000002-2000")).exists();
 
             node.process(1).terminate();
             Path origin = node.logDirectory(1).resolve("backup.origin");
             Files.move(Files.copy(origin, home.resolve("origin")), origin,
                     StandardCopyOption.REPLACE_EXISTING);
             node.start(1);
+            InProcessCommand.await(node, ended -> ended.err().contains("deletes no point"), "backup",
+                    "expire");
             InProcessCommand.await(node, ended -> ended.exitCode() == 0, "backup", "create");
 
             assertThat(createOn(node).path("point").asText()).endsWith("-2").doesNotContain(history);

@@ -24,6 +24,6 @@ public final class BugHunt implements BiFunction<String, List<String>, Optional<
     public Optional<String> apply(String bug, List<String> story) {
         ReplicationModel model = new ReplicationModel(ProtocolBug.valueOf(bug).scope());
         return Optional.ofNullable(story.isEmpty() ? ExhaustiveSearch.of(model, MAX_STATES).counterexample()
-                : StoryReplay.of(model, story).counterexample()).map(Counterexample::report);
+                : StoryReplay.of(model, story)).map(Counterexample::report);
     }
 }

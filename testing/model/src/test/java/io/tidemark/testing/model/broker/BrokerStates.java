@@ -34,10 +34,6 @@ public final class BrokerStates {
         return initial;
     }
 
-    public int count() {
-        return known.size();
-    }
-
     /** The number of reactions that the product was run for. */
     public long learned() {
         return learned;

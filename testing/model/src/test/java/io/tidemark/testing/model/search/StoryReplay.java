@@ -9,15 +9,12 @@ import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the story of a counterexample again, without a search.
- *
- * @param steps how many of its transitions were possible
- * @param counterexample null if they violate nothing
- */
-public record StoryReplay(int steps, @Nullable Counterexample counterexample) {
-    /** Follows a story as far as its transitions are possible, and checks each state on the way. */
-    public static <S> StoryReplay of(StateSpace<S> space, List<String> story) {
+/** Runs the story of a counterexample again, without a search. */
+public final class StoryReplay {
+    private StoryReplay() {}
+
+    /** Follows a story as far as its transitions are possible; returns null if they violate nothing. */
+    public static <S> @Nullable Counterexample of(StateSpace<S> space, List<String> story) {
         List<S> path = new ArrayList<>(List.of(space.initial()));
         for (String text : story) {
             Optional<Transition<S>> step = space.transitions(path.getLast()).stream()
@@ -27,10 +24,9 @@ public record StoryReplay(int steps, @Nullable Counterexample counterexample) {
             path.add(step.get().next());
             String violation = space.violation(path.getLast());
             if (violation != null)
-                return new StoryReplay(path.size() - 1, Counterexample.of(space, path, violation));
+                return Counterexample.of(space, path, violation);
         }
-        return new StoryReplay(path.size() - 1,
-                canSettle(space, path.getLast()) ? null : Counterexample.of(space, path, ExhaustiveSearch.STUCK));
+        return canSettle(space, path.getLast()) ? null : Counterexample.of(space, path, ExhaustiveSearch.STUCK);
     }
 
     private static <S> boolean canSettle(StateSpace<S> space, S from) {

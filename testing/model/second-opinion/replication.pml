@@ -294,7 +294,7 @@ inline Judge(asked) {
       verdict = ACCEPTED;
       Consider();
       newIsr = asked.isr;
-      changed = true; /* also by an unchanged ISR */
+      changed = !Mistake(28); /* also by an unchanged ISR */
       Decide()
     :: else -> verdict = REFUSED; printf("  refused\n")
     fi
@@ -492,14 +492,15 @@ inline NoteFetch(server, client, offset, epoch) {
 #define Successor(id) LeaderOf(writes[id].broker)
 #define SuccessorHas(id) (EndOfEpoch(Log(Successor(id)), writes[id].record / 4) > writes[id].offset \
   && EpochBefore(Log(Successor(id)), EndOfEpoch(Log(Successor(id)), writes[id].record / 4)) == writes[id].record / 4)
+#define SuccessorPassed(id) (replica[Successor(id)].highWatermark > writes[id].offset)
 #define MayResolve(id) (writes[id].outcome == WAITING && Successor(id) != NOBODY \
   && View(writes[id].broker).leaderEpoch != writes[id].record / 4 \
   && LeadsIn(Successor(id), View(writes[id].broker).leaderEpoch) \
-  && (!SuccessorHas(id) || replica[Successor(id)].highWatermark > writes[id].offset || Mistake(17)))
+  && (!SuccessorHas(id) || SuccessorPassed(id) || Mistake(17)))
 
 inline Resolve(id) {
   if
-  :: SuccessorHas(id) && !Mistake(17) ->
+  :: (SuccessorHas(id) && !Mistake(17)) || (Mistake(29) && SuccessorPassed(id)) ->
     printf("%d acknowledges record %d, which its successor has committed\n", writes[id].broker, id);
     Conclude(id, (View(writes[id].broker).leaderEpoch >= lossEpoch -> ACKNOWLEDGED : NO_PROMISE))
   :: else ->
@@ -631,8 +632,16 @@ inline LeaveRole(b) {
   CopyImage(View(b), blank)
 }
 
+/* [min.insync.replicas] A leader never combines the ISR of one image with a lower value from another. */
+#define HasNewState(b, new) (new.leaderEpoch != View(b).leaderEpoch || new.partitionEpoch > View(b).partitionEpoch)
+
 inline ApplyImage(b, new) {
   printf("%d applies an image: leader %d in epoch %d\n", b, new.leader, new.leaderEpoch);
+  if
+  :: Mistake(30) && Leads(b) && new.minIsr < View(b).minIsr && HasNewState(b, new) ->
+    View(b).minIsr = new.minIsr; Commit(b)
+  :: else
+  fi;
   if
   :: LeadsIn(b, new.leaderEpoch) -> KeepLeading(b, new)
   :: else -> TakeRole(b, new)

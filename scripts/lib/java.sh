@@ -5,6 +5,8 @@ root=$(cd -- "${BASH_SOURCE[0]%/*}/../.." && pwd)
 distribution=$root/deploy/target/tidemark
 # Exists if classes were compiled without the linters.
 unlinted=$root/target/unlinted
+# The seconds after which a silent step says that it still runs.
+longest_silence=10
 
 # shellcheck source=../../deploy/app/src/main/dist/bin/java-home.sh
 source "$root/deploy/app/src/main/dist/bin/java-home.sh"
@@ -48,7 +50,7 @@ build_product() {
 build_harness() {
   local target=$root/testing/$1/target
   if newer_sources "$target/classpath" "$root"/{common/sim,testing} || newer_sources "$distribution/bin"; then
-    echo "${0##*/}: building first." >&2
+    echo "${0##*/}: building the product and testing/$1 first." >&2
     rm -rf -- "$distribution"
     build_without_lint -DskipTests --projects "testing/$1" --also-make
     touch -- "$target/classpath" "$distribution/bin"
@@ -60,12 +62,13 @@ build_harness() {
 
 build_without_lint() {
   mkdir -p -- "${unlinted%/*}" && touch -- "$unlinted"
-  run_maven -Dlint.skip --threads 1C package "$@" | show_progress >&2
+  run_maven -Dlint.skip --threads 1C package "$@" | show_progress | keep_reporting building
 }
 
 make_class_cache() {
-  echo "  class caches" >&2
-  "$distribution/bin/make-class-cache" || echo "${0##*/}: without the caches, starting takes twice as long." >&2
+  echo "  making class caches, which takes a minute or two" >&2
+  "$distribution/bin/make-class-cache" | keep_reporting "making class caches" ||
+    echo "${0##*/}: without the caches, starting takes twice as long." >&2
 }
 
 # built_version: prints the version of the distribution.
@@ -99,6 +102,23 @@ show_progress() {
       printf '%s\n' "$line"
     fi
   done
+}
+
+# keep_reporting ACTIVITY: copies its input to stderr, and says "still ACTIVITY" whenever no line has come for a while.
+keep_reporting() {
+  local line status asked begun=$SECONDS
+  while :; do
+    asked=$SECONDS status=0 line=
+    IFS= read -r -t "$longest_silence" line || status=$?
+    if ((status == 0)); then
+      printf '%s\n' "$line"
+      continue
+    fi
+    [[ -z $line ]] || printf '%s\n' "$line"
+    # Bash 3 has the same status for a timeout as for the end of the input.
+    ((status > 128 || SECONDS - asked >= longest_silence)) || return 0
+    echo "  still $1 ($((SECONDS - begun)) s)"
+  done >&2
 }
 
 # newer_sources STAMP [FOLDER...]: succeeds if STAMP is missing, or older than a source of the product or in a FOLDER.

@@ -17,8 +17,12 @@ distribution_of() {
   if [[ ! -e $clone/built ]]; then
     echo "${0##*/}: building $1 first, which takes some minutes." >&2
     rm -rf -- "$clone"
-    { git clone --quiet --shared --no-checkout -- "$root" "$clone" &&
-      git -C "$clone" checkout --quiet --detach "$commit" && "$clone/scripts/build"; } >&2 || die "failed to build $1."
+    (
+      set -o pipefail
+      { git clone --quiet --shared --no-checkout -- "$root" "$clone" &&
+        git -C "$clone" checkout --quiet --detach "$commit" && "$clone/scripts/build"; } 2>&1 |
+        keep_reporting "building $1"
+    ) || die "failed to build $1."
     touch -- "$clone/built"
   fi
   printf '%s\n' "$clone/deploy/target/tidemark"

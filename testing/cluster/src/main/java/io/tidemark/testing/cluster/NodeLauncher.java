@@ -18,4 +18,9 @@ public interface NodeLauncher {
     default String listenerSettings(int node, String clientListener, String controllerListener) {
         return "listeners=" + clientListener + "," + controllerListener;
     }
+
+    /** The same for a node that is a broker alone. */
+    default String brokerListenerSettings(int node, String clientListener) {
+        return "listeners=" + clientListener;
+    }
 }

@@ -30,7 +30,7 @@ public interface ServerCluster extends AutoCloseable {
     /** The address of a node for clients. */
     InetSocketAddress clientAddress(int node);
 
-    /** The bootstrap servers: the client addresses of all nodes. */
+    /** The bootstrap servers: the client addresses of all brokers. */
     String bootstrapServers();
 
     /** Starts all nodes in parallel, and waits until each serves. */
@@ -47,6 +47,11 @@ public interface ServerCluster extends AutoCloseable {
     /** Kills all running nodes. The caller deletes the directories. */
     @Override
     void close();
+
+    /** The numbers of the nodes that serve clients. */
+    default List<Integer> brokers() {
+        return nodes();
+    }
 
     /** The numbers of the nodes. */
     default List<Integer> nodes() {

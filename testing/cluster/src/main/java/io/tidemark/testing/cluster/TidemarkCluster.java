@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Nodes of the built distribution, broker and controller in one, started by its launcher. */
+/** Nodes of the built distribution, by default broker and controller in one, started by its launcher. */
 public final class TidemarkCluster implements ServerCluster {
     /** Settings for tests in which nothing fails: no vote and no fencing because the machine is busy. */
     public static final String PATIENT = """
@@ -37,16 +37,18 @@ public final class TidemarkCluster implements ServerCluster {
     private final NodeLauncher hosts;
     private final List<Integer> clientPorts;
     private final List<Integer> controllerPorts;
+    private final int firstBroker;
     private final Map<Integer, ServerProcess> running = new ConcurrentHashMap<>();
 
     private TidemarkCluster(Path home, IntFunction<Path> data, Path launcher, NodeLauncher hosts,
-            List<Integer> clientPorts, List<Integer> controllerPorts) {
+            List<Integer> clientPorts, List<Integer> controllerPorts, int firstBroker) {
         this.home = home;
         this.data = data;
         this.launcher = launcher;
         this.hosts = hosts;
         this.clientPorts = new ArrayList<>(clientPorts);
         this.controllerPorts = controllerPorts;
+        this.firstBroker = firstBroker;
     }
 
     /**
@@ -86,42 +88,49 @@ public final class TidemarkCluster implements ServerCluster {
             IntFunction<String> settings, NodeLauncher hosts) throws IOException {
         List<Integer> ports = FreePorts.take(2 * nodes);
         TidemarkCluster cluster = new TidemarkCluster(home, data, launcher, hosts, ports.subList(0, nodes),
-                ports.subList(nodes, 2 * nodes));
+                ports.subList(nodes, 2 * nodes), 1);
+        for (int id = 1; id <= nodes; id++)
+            cluster.write(id, settings.apply(id));
+        return cluster;
+    }
+
+    /** The same, with one role for each node: the first ones are controllers, and the others brokers. */
+    public static TidemarkCluster withSeparateRoles(Path home, IntFunction<Path> data, Path launcher,
+            int controllers, int nodes, IntFunction<String> settings, NodeLauncher hosts) throws IOException {
+        List<Integer> ports = FreePorts.take(nodes + controllers);
+        TidemarkCluster cluster = new TidemarkCluster(home, data, launcher, hosts, ports.subList(0, nodes),
+                ports.subList(nodes, ports.size()), controllers + 1);
         for (int id = 1; id <= nodes; id++)
             cluster.write(id, settings.apply(id));
         return cluster;
     }
 
     private void write(int id, String settings) throws IOException {
-        String listeners = hosts.listenerSettings(id,
-                "PLAINTEXT://" + hosts.address(id) + ":" + clientPort(id),
-                "CONTROLLER://" + hosts.address(id) + ":" + controllerPort(id));
         Files.createDirectories(directory(id));
         Files.writeString(directory(id).resolve("server.properties"), """
-                process.roles=broker,controller
-                node.id=%1$d
-                %2$s
-                controller.quorum.voters=%3$s
-                log.dirs=%4$s
-                %5$s
-                """.formatted(id, listeners, voters(), data.apply(id), TestShards.addTo(settings)));
+                %s
+                node.id=%d
+                controller.quorum.voters=%s
+                log.dirs=%s
+                %s
+                """.formatted(rolesAndListeners(id), id, voters(), data.apply(id),
+                TestShards.addTo(settings)));
+    }
+
+    private String rolesAndListeners(int id) {
+        String client = "PLAINTEXT://" + hosts.address(id) + ":" + clientPort(id);
+        if (id > controllerPorts.size())
+            return "process.roles=broker\n" + hosts.brokerListenerSettings(id, client);
+        String controller = "CONTROLLER://" + hosts.address(id) + ":" + controllerPort(id);
+        return id < firstBroker ? "process.roles=controller\nlisteners=" + controller
+                : "process.roles=broker,controller\n" + hosts.listenerSettings(id, client, controller);
     }
 
     /** Adds a node that is a broker alone; its number. It is not started yet. */
     public int addBroker() throws IOException {
         clientPorts.addAll(FreePorts.take(1));
-        int id = size();
-        Files.createDirectories(directory(id));
-        Files.writeString(directory(id).resolve("server.properties"), """
-                process.roles=broker
-                node.id=%1$d
-                listeners=PLAINTEXT://%5$s:%2$d
-                controller.quorum.voters=%3$s
-                log.dirs=%4$s
-                %6$s
-                """.formatted(id, clientPort(id), voters(), data.apply(id), hosts.address(id),
-                TestShards.addTo("")));
-        return id;
+        write(size(), "");
+        return size();
     }
 
     private String voters() {
@@ -226,8 +235,13 @@ public final class TidemarkCluster implements ServerCluster {
     }
 
     @Override
+    public List<Integer> brokers() {
+        return nodes().subList(firstBroker - 1, size());
+    }
+
+    @Override
     public String bootstrapServers() {
-        return nodes().stream().map(node -> hosts.address(node) + ":" + clientPort(node))
+        return brokers().stream().map(node -> hosts.address(node) + ":" + clientPort(node))
                 .collect(Collectors.joining(","));
     }
 

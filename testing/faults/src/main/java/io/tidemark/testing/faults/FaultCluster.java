@@ -4,6 +4,7 @@ import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Namespaces;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.faults.injection.ClusterFault;
+import io.tidemark.testing.faults.machine.ClusterLayout;
 import io.tidemark.testing.faults.machine.Equipment;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.NodeSoftware;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Assumptions;
 public final class FaultCluster implements AutoCloseable {
     /** Where the runs of tests keep their files. */
     static final Path RUNS = ChosenServers.INSTALLATION.resolveSibling("faults");
-    private static final int NODES = 3;
+    private static final ClusterLayout NODES = ClusterLayout.of(3);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int POLL_MS = 100;
 

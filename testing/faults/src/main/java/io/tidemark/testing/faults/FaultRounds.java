@@ -4,8 +4,10 @@ import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.faults.RoundSchedule.Planned;
 import io.tidemark.testing.faults.RoundSchedule.Round;
 import io.tidemark.testing.faults.injection.FaultKind;
+import io.tidemark.testing.faults.injection.LostRack;
 import io.tidemark.testing.faults.injection.TestBed;
 import io.tidemark.testing.faults.machine.ClusterHealth;
+import io.tidemark.testing.faults.rack.RackChecks;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -25,13 +27,15 @@ import java.util.function.Predicate;
 final class FaultRounds {
     private final RoundSchedule schedule;
     private final TestBed bed;
+    private final RackChecks racks;
     private final RunLog log;
     private final RunDirectory directory;
     private final Set<FaultKind> injected = ConcurrentHashMap.newKeySet();
 
-    FaultRounds(RoundSchedule schedule, TestBed bed, RunLog log, RunDirectory directory) {
+    FaultRounds(RoundSchedule schedule, TestBed bed, RackChecks racks, RunLog log, RunDirectory directory) {
         this.schedule = schedule;
         this.bed = bed;
+        this.racks = racks;
         this.log = log;
         this.directory = directory;
     }
@@ -55,9 +59,10 @@ final class FaultRounds {
                         .toList();
                 if (possible.isEmpty())
                     continue;
-                String problem = possible.stream().anyMatch(each -> each.kind().damagesData())
-                        ? bed.health().await(ClusterHealth.RECOVERS_WITHIN)
-                        : null;
+                String problem = possible.stream().map(Planned::kind)
+                        .anyMatch(each -> each.damagesData() || each.losesRack())
+                                ? bed.health().await(ClusterHealth.RECOVERS_WITHIN)
+                                : null;
                 if (problem != null) {
                     findings.add("the cluster is not healthy %d s after the end of round %d: %s".formatted(
                             ClusterHealth.RECOVERS_WITHIN.toSeconds(), round.number() - 1, problem));
@@ -79,13 +84,10 @@ final class FaultRounds {
     /** Injects faults that overlap, and returns when all have ended. */
     private void injectAll(List<Planned> faults, ExecutorService threads, List<String> findings)
             throws InterruptedException {
-        List<Future<?>> injections = new ArrayList<>();
+        List<Future<Optional<String>>> injections = new ArrayList<>();
         for (Planned each : faults)
-            injections.add(threads.submit(() -> {
-                inject(each);
-                return null;
-            }));
-        for (Future<?> each : injections)
+            injections.add(threads.submit(() -> inject(each)));
+        for (Future<Optional<String>> each : injections)
             await(each, findings);
     }
 
@@ -96,24 +98,29 @@ final class FaultRounds {
         out.flush();
     }
 
-    private void inject(Planned planned) throws Exception {
+    /** Returns the promise that was broken while the fault lasted, if any. */
+    private Optional<String> inject(Planned planned) throws Exception {
         Pause.ms(planned.beginMs());
         Optional<String> obstacle = planned.fault().obstacle(bed);
         if (obstacle.isPresent()) {
             log.event("skips " + planned.fault() + ": " + obstacle.get());
-            return;
+            return Optional.empty();
         }
         long number = log.begin(planned.kind().option(), planned.fault());
         planned.fault().inject(bed);
         injected.add(planned.kind());
+        Optional<String> finding = planned.fault() instanceof LostRack lost ? racks.whileAway(lost.rack())
+                : Optional.empty();
         Pause.ms(planned.lastsMs());
         planned.fault().heal(bed);
         log.end(number, planned.fault());
+        return finding;
     }
 
-    private static void await(Future<?> fault, List<String> findings) throws InterruptedException {
+    private static void await(Future<Optional<String>> fault, List<String> findings)
+            throws InterruptedException {
         try {
-            fault.get();
+            fault.get().ifPresent(findings::add);
         } catch (ExecutionException e) {
             findings.add("failed to inject or heal a fault: " + e.getCause());
         }

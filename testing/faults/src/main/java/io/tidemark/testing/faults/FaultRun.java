@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults;
 
 import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.faults.combined.CombinedFeatures;
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.injection.TestBed;
@@ -14,6 +15,7 @@ import io.tidemark.testing.faults.machine.MachinePlan;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.machine.NodeSupervisor;
 import io.tidemark.testing.faults.machine.NodeSupervisor.UnexpectedEnd;
+import io.tidemark.testing.faults.rack.RackChecks;
 import io.tidemark.testing.faults.registry.RegistryWorkload;
 import io.tidemark.testing.faults.saturation.SaturatingLoad;
 import io.tidemark.testing.faults.steady.UsageWatch;
@@ -80,6 +82,7 @@ final class FaultRun implements AutoCloseable {
     private final NodeSupervisor nodes;
     private final ClientProcesses clients;
     private final ClusterHealth health;
+    private final RackChecks racks;
     private final List<String> findings = new ArrayList<>();
     private final Map<String, String> coverage = new LinkedHashMap<>();
     private @Nullable RegistryWorkload registry;
@@ -95,6 +98,7 @@ final class FaultRun implements AutoCloseable {
         clients = new ClientProcesses(machines, wanted.workloads(), directory.file("clients.txt"),
                 wanted.seed());
         health = new ClusterHealth(machines);
+        racks = new RackChecks(bed());
     }
 
     /**
@@ -117,7 +121,8 @@ final class FaultRun implements AutoCloseable {
         RunLog log = new RunLog(directory);
         try {
             return new FaultRun(options, directory, log, Machines.create(directory.nodes(),
-                    new MachinePlan(options.platform(), options.software(), options.shardsOfNodes(), settings,
+                    new MachinePlan(options.platform(), options.software(), options.layout(),
+                            options.shardsOfNodes(), settings,
                             equipment,
                             options.hasObjectStore(), options.isCombined())));
         } catch (Exception e) {
@@ -146,13 +151,17 @@ final class FaultRun implements AutoCloseable {
         machines.limits().ifPresent(limits -> coverage.put("Profile", limits));
         log.event("starts " + options.nodes() + " nodes in "
                 + options.platform().name().toLowerCase(Locale.ROOT) + "; " + directory.path());
+        PhaseReport.STDERR.begin("waiting for the nodes");
         for (int node = 1; node <= machines.nodes(); node++)
             nodes.release(node);
         String problem = health.await(STARTS_WITHIN);
         if (problem != null)
             throw new IOException("The cluster failed to start: " + problem + "; see " + directory.nodes());
+        PhaseReport.STDERR.begin("creating the topics and starting the workloads");
         List<NewTopic> topics = FaultTopics.created(options.workloads());
         machines.endpoint().createTopics(topics);
+        if (options.layout().hasRacks())
+            racks.createTopic();
         combined = options.isCombined() ? new CombinedFeatures(machines, topics) : null;
         clients.start(combined == null ? null : combined.start());
         List<String> idle = clients.awaitProgress(STARTS_WITHIN);
@@ -168,9 +177,10 @@ final class FaultRun implements AutoCloseable {
 
     /** Injects the rounds of faults that the seed determines. */
     void injectRounds() throws Exception {
-        RoundSchedule schedule = new RoundSchedule(options.seed(), options.faults(), machines.nodes(),
+        PhaseReport.STDERR.begin("injecting faults");
+        RoundSchedule schedule = new RoundSchedule(options.seed(), options.faults(), options.layout(),
                 machines.clientMachines());
-        FaultRounds rounds = new FaultRounds(schedule, bed(), log, directory);
+        FaultRounds rounds = new FaultRounds(schedule, bed(), racks, log, directory);
         findings.addAll(rounds.run(options.duration(), options::isPossible));
         List<String> omitted = options.faults().stream()
                 .filter(each -> options.isPossible(each) && !rounds.hasInjected(each))
@@ -181,6 +191,7 @@ final class FaultRun implements AutoCloseable {
 
     /** Adds a saturating load: first without faults, to check liveness, and then with the rounds of faults. */
     void saturate() throws Exception {
+        PhaseReport.STDERR.begin("checking liveness under a saturating load");
         try (SaturatingLoad load = new SaturatingLoad(machines, directory.path(), coverage::put)) {
             log.event("the saturating load begins, without faults");
             findings.addAll(load.checkLiveness(options.isLivenessOnly() ? options.duration()
@@ -190,12 +201,14 @@ final class FaultRun implements AutoCloseable {
                 return;
             load.start();
             injectRounds();
+            PhaseReport.STDERR.begin("reading back the saturating load");
             findings.addAll(load.stop());
         }
     }
 
     /** Leaves the cluster without faults, and checks that its use of resources levels off. */
     void watchUsage() throws Exception {
+        PhaseReport.STDERR.begin("sampling the use of resources");
         UsageWatch watch = new UsageWatch(machines);
         watch.sample(options.duration(), directory.file("usage.tsv"));
         findings.addAll(watch.findings(coverage::put));
@@ -203,24 +216,30 @@ final class FaultRun implements AutoCloseable {
 
     /** Waits until the cluster has recovered, reads everything, removes the machines, and judges the run. */
     RunResult finish() throws Exception {
+        PhaseReport.STDERR.begin("waiting until the cluster and the workloads have recovered");
         boolean isHealthy = recover();
         if (isHealthy)
             checkProgress();
+        PhaseReport.STDERR.begin("stopping the clients");
         findings.addAll(clients.stop());
         if (registry != null)
             finishRegistry(registry, isHealthy);
         log.event("the clients have ended");
         if (isHealthy) {
+            PhaseReport.STDERR.begin("reading all records");
             if (combined != null)
                 findings.addAll(combined.finish(coverage::put));
             if (!clients.readAll())
                 findings.add("failed to read all partitions to their ends; see clients.txt");
+            if (options.layout().hasRacks())
+                racks.finish(coverage::put).ifPresent(findings::add);
             compare();
         }
         for (UnexpectedEnd each : nodes.unexpectedEnds())
             findings.add(
                     "node %d ended by itself, with exit code %d".formatted(each.node(), each.exitCode()));
         close();
+        PhaseReport.STDERR.begin("checking the history of the clients");
         RunVerdict verdict = RunVerdict.of(options, directory, coverage, findings);
         verdict.write(directory);
         return new RunResult(options, directory, verdict);
@@ -260,16 +279,17 @@ final class FaultRun implements AutoCloseable {
     }
 
     private void compare() throws Exception {
+        PhaseReport.STDERR.begin("stopping the nodes and comparing their replicas");
         IntFunction<Path> logs = node -> directory.nodes().resolve("logs-" + node);
         FinalState state = FinalState.read(machines, logs);
         if (options.workloads().contains(FaultWorkload.TIERED))
             coverage.put("Only in the object store", FinalState.tieredShare(machines));
         stopAll();
-        for (int node = 1; node <= machines.nodes(); node++)
+        for (int node : options.layout().brokers())
             machines.collect(node, machines.logDirectory(node), logs.apply(node));
         List<String> differences = state.differences(directory.file("replicas"));
         findings.addAll(differences);
-        for (int node = 1; node <= machines.nodes(); node++)
+        for (int node : options.layout().brokers())
             DirectoryTree.delete(logs.apply(node));
         log.event("the replicas of " + (state.replicas().size() - differences.size()) + " of "
                 + state.replicas().size() + " partitions are equal");
@@ -296,6 +316,7 @@ final class FaultRun implements AutoCloseable {
         if (isClosed)
             return;
         isClosed = true;
+        PhaseReport.STDERR.begin("removing the machines");
         try (log; machines) {
             if (registry != null)
                 registry.close();

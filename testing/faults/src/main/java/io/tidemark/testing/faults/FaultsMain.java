@@ -1,7 +1,8 @@
 package io.tidemark.testing.faults;
 
+import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.faults.injection.FaultKind;
-import io.tidemark.testing.faults.machine.Equipment;
+import io.tidemark.testing.faults.machine.ClusterLayout;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.NodeSoftware;
 import io.tidemark.testing.faults.machine.Platform;
@@ -37,6 +38,8 @@ final class FaultsMain implements Callable<Integer> {
     private static final int MAX_SHARDS = 64;
     private static final int NO_VERDICT = 2;
     private static final String NO_FAULTS = "none";
+    private static final List<String> NOT_IN_RACKS = List.of("--against", "--combined", "--profile",
+            "--registry", "--upgrade-from");
 
     @Spec
     private CommandSpec spec;
@@ -47,13 +50,16 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--nodes", paramLabel = "3|5", defaultValue = "3", description = "The number of nodes (default: 3).")
     private int nodes;
 
+    @Option(names = "--racks", description = "Runs three controllers and nine brokers in three racks instead. Unless --faults names others, the faults are the losses of a rack, during which writes must go on.")
+    private boolean hasRacks;
+
     @Option(names = "--shards", paramLabel = "N", description = "The shards of each node; by default the seed gives each node 1 or 4.")
     private @Nullable Integer shards;
 
-    @Option(names = "--faults", split = ",", paramLabel = "NAME", description = "The kinds of faults; by default all but power and upgrade that the machines support. With --load saturating also: none.")
+    @Option(names = "--faults", split = ",", paramLabel = "NAME", description = "The kinds of faults; by default all but power, upgrade and the losses of a rack that the machines support. With --load saturating also: none.")
     private List<String> faults = List.of();
 
-    @Option(names = "--workload", split = ",", paramLabel = "NAME", description = "Of plain, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default.")
+    @Option(names = "--workload", split = ",", paramLabel = "NAME", description = "Of plain, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default. --racks excludes topics.")
     private List<String> workloads = List.of();
 
     @Option(names = "--load", paramLabel = "usual|saturating", defaultValue = "usual", description = "saturating adds librdkafka writers that do not wait for answers. They first run for up to a minute without faults, in which no replica may leave an ISR, no broker be fenced, no leader change and no record be stored twice.")
@@ -80,7 +86,7 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--containers", description = "Runs in containers. That is the default if a Docker engine answers.")
     private boolean inContainers;
 
-    @Option(names = "--namespaces", description = "Runs in network namespaces, which needs root. That is the default without an engine, for --against and --steady, and if --faults names power or a stall.")
+    @Option(names = "--namespaces", description = "Runs in network namespaces, which needs root. That is the default without an engine, for --against and --steady, and if --faults names a power failure or a stall.")
     private boolean inNamespaces;
 
     @Option(names = "--upgrade-from", paramLabel = "DIR|COMMIT", description = "Starts the nodes from this distribution, or a build of this commit, and adds the fault upgrade (default for that fault: 09756db1).")
@@ -98,6 +104,7 @@ final class FaultsMain implements Callable<Integer> {
     public static void main(String[] arguments) {
         Thread interruption = new Thread(FaultsMain::announceInterruption);
         Runtime.getRuntime().addShutdownHook(interruption);
+        PhaseReport.STDERR.startReminders();
         int exitCode;
         try {
             exitCode = commandLine().execute(arguments);
@@ -137,6 +144,7 @@ final class FaultsMain implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         validateLoad();
+        validateRacks();
         validate();
         long chosenSeed = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
         List<NodeSoftware> contenders = new ArrayList<>(List.of(new NodeSoftware(Product.TIDEMARK,
@@ -146,14 +154,16 @@ final class FaultsMain implements Callable<Integer> {
         List<RunResult> results = new ArrayList<>();
         for (NodeSoftware each : contenders)
             results.add(
-                    run(new RunOptions(each, platform(), nodes, Duration.ofMillis((long) (minutes * 60_000)),
+                    run(new RunOptions(each, platform(), layout(),
+                            Duration.ofMillis((long) (minutes * 60_000)),
                             kinds(), workloads(), hasRegistry, isSaturated(), chosenSeed, shards, Map.of())));
+        PhaseReport.STDERR.begin("writing the report");
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
     }
 
     private void validate() {
-        require(nodes == 3 || nodes == 5, "--nodes is 3 or 5");
+        require(nodes == 3 || nodes == 5, "--nodes is 3 or 5; --racks runs twelve");
         require(shards == null || (shards >= 1 && shards <= MAX_SHARDS),
                 "--shards is from 1 to " + MAX_SHARDS);
         require(minutes > 0 && minutes <= MAX_MINUTES, "--minutes is above 0, and at most " + MAX_MINUTES);
@@ -187,6 +197,27 @@ final class FaultsMain implements Callable<Integer> {
                 "--faults none needs --load saturating, and excludes other faults and --upgrade-from");
     }
 
+    private void validateRacks() {
+        if (!hasRacks) {
+            kinds().forEach(
+                    each -> require(!each.losesRack(), "The fault " + each.option() + " needs --racks"));
+            return;
+        }
+        require(!spec.commandLine().getParseResult().hasMatchedOption("--nodes"),
+                "--racks excludes --nodes: it always runs three controllers and nine brokers");
+        for (String each : NOT_IN_RACKS)
+            require(!spec.commandLine().getParseResult().hasMatchedOption(each),
+                    "--racks excludes " + each + ", which needs nodes that are both broker and controller");
+        require(!isSaturated(),
+                "--racks excludes --load saturating, which needs nodes that are both broker and controller");
+        require(!workloads().contains(FaultWorkload.TOPICS),
+                "--racks excludes the workload topics, which moves replicas without regard to racks");
+    }
+
+    private ClusterLayout layout() {
+        return hasRacks ? ClusterLayout.RACKS : ClusterLayout.of(nodes);
+    }
+
     private boolean isSaturated() {
         return load.equals("saturating");
     }
@@ -201,10 +232,12 @@ final class FaultsMain implements Callable<Integer> {
             return Platform.CLOUD;
         if (inContainers)
             return Platform.CONTAINERS;
-        boolean namesStall = !faults.isEmpty()
-                && kinds().stream().anyMatch(each -> each.equipment().contains(Equipment.DISK_FREEZE));
-        if (inNamespaces || isSteady || against != null || namesStall || kinds().contains(FaultKind.POWER))
+        boolean needsLoopDevices = !faults.isEmpty()
+                && kinds().stream().flatMap(each -> each.equipment().stream())
+                        .anyMatch(each -> Platform.CONTAINERS.lacks(each).isPresent());
+        if (inNamespaces || isSteady || against != null || needsLoopDevices)
             return Platform.NAMESPACES;
+        PhaseReport.STDERR.begin("looking for a Docker engine");
         Platform available = Platform.available();
         if (available == Platform.NAMESPACES)
             System.err.println(Platform.NO_ENGINE + ". Falling back to network namespaces.");
@@ -244,7 +277,8 @@ final class FaultsMain implements Callable<Integer> {
         if (isSteady || faults.contains(NO_FAULTS))
             return List.of();
         List<FaultKind> kinds = new ArrayList<>(
-                faults.isEmpty() ? RunOptions.usualFaults() : faults.stream().map(this::kind).toList());
+                faults.isEmpty() ? RunOptions.usualFaults(layout())
+                        : faults.stream().map(this::kind).toList());
         if (upgradeFrom != null && !kinds.contains(FaultKind.UPGRADE))
             kinds.add(FaultKind.UPGRADE);
         return kinds;
@@ -262,8 +296,8 @@ final class FaultsMain implements Callable<Integer> {
     private boolean runsByDefault(FaultWorkload workload) {
         return switch (workload) {
             case TIERED -> against == null;
-            // It keeps a tenth of the topics that it creates, so its load is not steady.
-            case TOPICS -> !isSteady;
+            // It keeps a tenth of the topics that it creates, so its load is not steady. It ignores racks.
+            case TOPICS -> !isSteady && !hasRacks;
             default -> true;
         };
     }

@@ -35,7 +35,8 @@ record FinalState(List<ReplicaLogs> replicas) {
 
     /** @param logs where the caller will put the logs of a node */
     static FinalState read(Machines machines, IntFunction<Path> logs) throws Exception {
-        ReportedCluster view = ReportedCluster.read(machines.endpoint(), 1);
+        ReportedCluster view = ReportedCluster.read(machines.endpoint(),
+                machines.layout().brokers().getFirst());
         try (Admin admin = machines.endpoint().admin()) {
             Map<TopicPartition, ListOffsetsResultInfo> ends = admin
                     .listOffsets(view.partitions().values().stream().collect(Collectors.toMap(

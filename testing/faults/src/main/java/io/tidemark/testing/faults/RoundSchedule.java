@@ -3,6 +3,7 @@ package io.tidemark.testing.faults;
 import io.tidemark.testing.faults.injection.Choices;
 import io.tidemark.testing.faults.injection.ClusterFault;
 import io.tidemark.testing.faults.injection.FaultKind;
+import io.tidemark.testing.faults.machine.ClusterLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -12,7 +13,7 @@ import java.util.Random;
 /**
  * The rounds of a run, as a function of its seed: how often {@link #next} is called, and when, changes none of them.
  * Each kind comes once before any comes again. A round has one fault as often as several, and at most one that may
- * damage data.
+ * damage data. The loss of a rack has a round to itself, since writes must go on meanwhile.
  */
 final class RoundSchedule {
     private static final int MOST_AT_ONCE = 4;
@@ -45,11 +46,11 @@ final class RoundSchedule {
     private int rounds;
     private boolean owesUpgrade;
 
-    RoundSchedule(long seed, List<FaultKind> kinds, int nodes, int clientMachines) {
+    RoundSchedule(long seed, List<FaultKind> kinds, ClusterLayout layout, int clientMachines) {
         this.kinds = List.copyOf(kinds);
         owesUpgrade = kinds.contains(FaultKind.UPGRADE);
         random = new Random(seed);
-        choices = new Choices(nodes, clientMachines, random);
+        choices = new Choices(layout, clientMachines, random);
     }
 
     Round next() {
@@ -60,13 +61,15 @@ final class RoundSchedule {
         boolean isDamaging = false;
         for (Iterator<FaultKind> each = next.iterator(); each.hasNext() && faults.size() < count;) {
             FaultKind kind = each.next();
-            if (isDamaging && kind.damagesData())
+            if ((isDamaging && kind.damagesData()) || (kind.losesRack() && !faults.isEmpty()))
                 continue;
             isDamaging |= kind.damagesData();
             each.remove();
             owesUpgrade &= kind != FaultKind.UPGRADE;
             faults.add(new Planned(kind, faults.isEmpty() ? 0 : random.nextInt(LATEST_BEGIN_MS),
                     between(SHORTEST_MS, LONGEST_MS), kind.choose(choices)));
+            if (kind.losesRack())
+                break;
         }
         return new Round(++rounds, faults, between(SHORTEST_QUIET_MS, LONGEST_QUIET_MS));
     }

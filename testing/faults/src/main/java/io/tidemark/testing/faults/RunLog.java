@@ -4,6 +4,7 @@ import io.tidemark.cli.verify.history.HistoryClient;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
+import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.faults.injection.ClusterFault;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class RunLog implements AutoCloseable {
     /** Adds a line with the present time. */
     synchronized void event(String what) throws IOException {
         String line = String.format(Locale.ROOT, "%7.1f s  %s", (System.nanoTime() - beginNanos) / 1e9, what);
-        System.err.println(line);
+        PhaseReport.STDERR.print(line);
         events.write(line);
         events.newLine();
         events.flush();

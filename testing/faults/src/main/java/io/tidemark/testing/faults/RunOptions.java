@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults;
 
 import io.tidemark.testing.faults.injection.FaultKind;
+import io.tidemark.testing.faults.machine.ClusterLayout;
 import io.tidemark.testing.faults.machine.Equipment;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.NodeSoftware;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param shards the shards of each node; null to let the seed choose
  * @param missing what the machines lack, each with the reason; known once they exist
  */
-record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration duration,
+record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout, Duration duration,
         List<FaultKind> faults,
         List<FaultWorkload> workloads, boolean hasRegistry, boolean isSaturated, long seed,
         @Nullable Integer shards,
@@ -41,6 +42,10 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
         faults = List.copyOf(faults);
         workloads = List.copyOf(workloads);
         missing = Map.copyOf(missing);
+    }
+
+    int nodes() {
+        return layout.nodes();
     }
 
     Product product() {
@@ -57,14 +62,14 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, nodes, duration, faults, workloads, hasRegistry,
+        return new RunOptions(software, platform, layout, duration, faults, workloads, hasRegistry,
                 isSaturated, seed,
                 shards, lacking);
     }
 
     /** The shards of each node. By default each has 1 or 4, by one bit of the seed; no random number is drawn. */
     List<Integer> shardsOfNodes() {
-        return IntStream.range(0, nodes)
+        return IntStream.range(0, nodes())
                 .mapToObj(node -> Objects.requireNonNullElse(shards,
                         (seed >> node & 1) == 0 ? SEVERAL_SHARDS : 1))
                 .toList();
@@ -108,15 +113,17 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
     }
 
     /** The kinds of a run that names none. */
-    static List<FaultKind> usualFaults() {
-        return Arrays.stream(FaultKind.values()).filter(FaultKind::isUsual).toList();
+    static List<FaultKind> usualFaults(ClusterLayout layout) {
+        return Arrays.stream(FaultKind.values())
+                .filter(layout.hasRacks() ? FaultKind::losesRack : FaultKind::isUsual).toList();
     }
 
     /** The command that runs the same again. It does not name faults that this machine lacks, which would be an error. */
     String command() {
         List<String> named = workloads.stream().filter(FaultWorkload.usual()::contains)
                 .map(FaultWorkload::option).toList();
-        return "scripts/faults --minutes " + minutes() + " --nodes " + nodes + faultsOption()
+        return "scripts/faults --minutes " + minutes()
+                + (layout.hasRacks() ? " --racks" : " --nodes " + nodes()) + faultsOption()
                 + " --workload " + String.join(",", named) + " --seed " + seed + " "
                 + platform.option()
                 + (isCombined() ? " --combined" : "")
@@ -144,7 +151,7 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
         if (faults.isEmpty())
             return isSteady() ? " --steady" : "";
         boolean isUsual = faults.stream().filter(each -> each != FaultKind.UPGRADE).toList()
-                .equals(usualFaults());
+                .equals(usualFaults(layout));
         return isUsual && !leftOut().isEmpty() ? ""
                 : " --faults " + String.join(",", faults.stream().map(FaultKind::option).toList());
     }

@@ -2,6 +2,7 @@ package io.tidemark.testing.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testing.faults.machine.ClusterLayout;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.NodeSoftware;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * workloads; {@code -Dseed=K} repeats one.
  */
 class FaultsIT {
-    private static final int NODES = 3;
+    private static final ClusterLayout NODES = ClusterLayout.of(3);
     private static final Duration DURATION = Duration.ofSeconds(15);
     /** Each workload is a JVM, and to start all of them takes longer than the faults last. */
     private static final int FURTHER_WORKLOADS = 3;
@@ -37,7 +38,8 @@ class FaultsIT {
         long seed = Long.getLong("seed", System.nanoTime());
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(), NODES,
                 DURATION,
-                RunOptions.usualFaults(), workloads(seed), true, false, seed, Integer.getInteger("shards"),
+                RunOptions.usualFaults(NODES), workloads(seed), true, false, seed,
+                Integer.getInteger("shards"),
                 Map.of());
 
         try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {

@@ -7,6 +7,8 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Tests that a run without a verdict says why, and never exits with the code of a broken promise. */
@@ -24,6 +26,26 @@ class FaultsMainTest {
     void aRunWithoutFaultsNeedsASaturatingLoad() {
         assertThat(command.execute("--faults", "none")).isEqualTo(2);
         assertThat(err.toString()).contains("--faults none needs --load saturating");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --faults kill,kill-rack         | The fault kill-rack needs --racks
+            --nodes 5 --faults power-rack   | The fault power-rack needs --racks
+            --nodes 12                      | --nodes is 3 or 5; --racks runs twelve
+            --racks --nodes 3               | --racks excludes --nodes
+            --racks --against kafka         | --racks excludes --against
+            --racks --combined              | --racks excludes --combined
+            --racks --profile cloud         | --racks excludes --profile
+            --racks --registry              | --racks excludes --registry
+            --racks --upgrade-from earlier  | --racks excludes --upgrade-from
+            --racks --load saturating       | --racks excludes --load saturating
+            --racks --workload plain,topics | --racks excludes the workload topics
+            --racks 3                       | Unmatched argument
+            """)
+    void optionsThatDoNotFitRacksGetOneLine(String arguments, String message) {
+        assertThat(command.execute(arguments.split(" ", -1))).isEqualTo(2);
+        assertThat(err.toString()).hasLineCount(1).startsWith("faults: " + message);
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.tidemark.testing.faults.machine.FaultWorkload;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The example in proof.md of a test that chooses its own faults. */
+/** The example in testing.md of a test that chooses its own faults. */
 class LeaderIsolationIT {
     @Test
     void noAcknowledgedRecordIsLostWhenAnIsolatedLeaderIsReplaced() throws Exception {

@@ -3,6 +3,7 @@ package io.tidemark.testing.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.faults.injection.FaultKind;
+import io.tidemark.testing.faults.machine.ClusterLayout;
 import io.tidemark.testing.faults.machine.Equipment;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.NodeSoftware;
@@ -14,14 +15,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RunOptionsTest {
-    private final RunOptions withoutClocks = new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3,
+    private static final ClusterLayout THREE = ClusterLayout.of(3);
+
+    private final RunOptions withoutClocks = new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, THREE,
             Duration.ofMinutes(1),
-            RunOptions.usualFaults(), List.of(FaultWorkload.TIERED), false, false, 7, null,
+            RunOptions.usualFaults(THREE), List.of(FaultWorkload.TIERED), false, false, 7, null,
             Map.of(Equipment.CLOCKS, "needs faketime"));
 
     @Test
     void aCheckOfLivenessDoesNotGetTheLongTimeoutsOfASteadyRun() {
-        RunOptions options = new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, 3, Duration.ofMinutes(1),
+        RunOptions options = new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, THREE,
+                Duration.ofMinutes(1),
                 List.of(), List.of(FaultWorkload.PLAIN), false, true, 7, null, Map.of());
 
         assertThat(options.isSteady()).isFalse();
@@ -45,7 +49,7 @@ class RunOptionsTest {
     @Test
     void eachPlatformNamesTheFaultsThatItCannotHave() {
         assertThat(leftOutOn(Platform.CONTAINERS)).map(each -> each.substring(0, each.indexOf(" (")))
-                .containsExactly("disk-stall, disk-stall-all", "power");
+                .containsExactly("disk-stall, disk-stall-all", "power, power-rack");
         assertThat(leftOutOn(Platform.CLOUD)).isEqualTo(leftOutOn(Platform.NAMESPACES));
         assertThat(leftOutOn(Platform.NAMESPACES)).singleElement().asString().startsWith("store (");
     }
@@ -58,13 +62,34 @@ class RunOptionsTest {
         assertThat(withShards(1, 8).command()).endsWith(" --shards 8");
     }
 
+    @Test
+    void aRunInRacksLosesRacksAndIsRepeatedWithThem() {
+        assertThat(inRacks(Platform.NAMESPACES).command()).isEqualTo("scripts/faults --minutes 1 --racks"
+                + " --faults kill-rack,cut-rack,power-rack --workload plain --seed 7 --namespaces");
+        assertThat(inRacks(Platform.NAMESPACES).shardsOfNodes()).hasSize(12);
+    }
+
+    @Test
+    void inContainersARackKeepsItsPower() {
+        assertThat(inRacks(Platform.CONTAINERS).leftOut()).singleElement().asString()
+                .startsWith("power-rack (");
+        assertThat(inRacks(Platform.CONTAINERS).command()).doesNotContain("--faults");
+    }
+
+    private static RunOptions inRacks(Platform platform) {
+        return new RunOptions(NodeSoftware.BUILT, platform, ClusterLayout.RACKS, Duration.ofMinutes(1),
+                RunOptions.usualFaults(ClusterLayout.RACKS), List.of(FaultWorkload.PLAIN), false, false, 7,
+                null, Map.of());
+    }
+
     private static RunOptions withShards(long seed, @Nullable Integer shards) {
-        return new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3, Duration.ofMinutes(1), List.of(),
+        return new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, THREE, Duration.ofMinutes(1),
+                List.of(),
                 List.of(), false, false, seed, shards, Map.of());
     }
 
     private static List<String> leftOutOn(Platform platform) {
-        return new RunOptions(NodeSoftware.BUILT, platform, 3, Duration.ofMinutes(1),
+        return new RunOptions(NodeSoftware.BUILT, platform, THREE, Duration.ofMinutes(1),
                 List.of(FaultKind.values()),
                 List.of(FaultWorkload.values()), false, false, 7, null, Map.of()).leftOut();
     }

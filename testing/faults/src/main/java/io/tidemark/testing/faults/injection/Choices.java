@@ -1,5 +1,7 @@
 package io.tidemark.testing.faults.injection;
 
+import io.tidemark.testing.faults.machine.ClusterLayout;
+import io.tidemark.testing.faults.machine.ClusterLayout.Rack;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,16 +12,41 @@ import java.util.stream.IntStream;
 /**
  * The random choices of a fault.
  *
- * @param nodes the number of nodes
  * @param clientMachines the number of machines for clients, which follow the nodes
  */
-public record Choices(int nodes, int clientMachines, Random random) {
+public record Choices(ClusterLayout layout, int clientMachines, Random random) {
+    /** The choices among nodes that have both roles. */
+    public Choices(int nodes, int clientMachines, Random random) {
+        this(ClusterLayout.of(nodes), clientMachines, random);
+    }
+
     int node() {
-        return 1 + random.nextInt(nodes);
+        return 1 + random.nextInt(layout.nodes());
+    }
+
+    int broker() {
+        return oneOf(layout.brokers());
+    }
+
+    int controller() {
+        return oneOf(layout.controllers());
+    }
+
+    Rack rack() {
+        return oneOf(layout.racks());
+    }
+
+    private <T> T oneOf(List<T> all) {
+        return all.get(random.nextInt(all.size()));
     }
 
     int clientMachine() {
-        return nodes + 1 + random.nextInt(clientMachines);
+        return layout.nodes() + 1 + random.nextInt(clientMachines);
+    }
+
+    /** The machines of all nodes and clients. */
+    List<Integer> machines() {
+        return IntStream.rangeClosed(1, layout.nodes() + clientMachines).boxed().toList();
     }
 
     int between(int least, int most) {
@@ -28,14 +55,22 @@ public record Choices(int nodes, int clientMachines, Random random) {
 
     /** All nodes, in random order. */
     List<Integer> shuffledNodes() {
-        List<Integer> all = new ArrayList<>(IntStream.rangeClosed(1, nodes).boxed().toList());
+        return shuffled(IntStream.rangeClosed(1, layout.nodes()).boxed().toList());
+    }
+
+    List<Integer> shuffledBrokers() {
+        return shuffled(layout.brokers());
+    }
+
+    private List<Integer> shuffled(List<Integer> nodes) {
+        List<Integer> all = new ArrayList<>(nodes);
         Collections.shuffle(all, random);
         return all;
     }
 
     /** The smallest majority of the nodes. */
     List<Integer> majority() {
-        return shuffledNodes().subList(0, nodes / 2 + 1).stream().sorted().toList();
+        return shuffledNodes().subList(0, layout.nodes() / 2 + 1).stream().sorted().toList();
     }
 
     /** Returns the text "node 1" or "nodes 1 and 3". */

@@ -54,7 +54,7 @@ record DamagedSegment(Damage damage, int node, long seed) implements ClusterFaul
     }
 
     static DamagedSegment choose(Damage damage, Choices choices) {
-        return new DamagedSegment(damage, choices.node(), choices.random().nextLong());
+        return new DamagedSegment(damage, choices.broker(), choices.random().nextLong());
     }
 
     @Override

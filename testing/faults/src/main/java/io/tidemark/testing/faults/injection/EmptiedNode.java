@@ -6,14 +6,20 @@ record EmptiedNode(int node) implements ClusterFault {
     public void inject(TestBed bed) throws Exception {
         bed.nodes().holdDown(node);
         bed.machines().delete(node, bed.machines().logDirectory(node));
-        OperatorCommand.run(bed, node, "quorum", "remove", String.valueOf(node));
+        if (isController(bed))
+            OperatorCommand.run(bed, node, "quorum", "remove", String.valueOf(node));
         bed.nodes().release(node);
     }
 
     @Override
     public void heal(TestBed bed) throws Exception {
-        OperatorCommand.run(bed, node, "quorum", "add", "--config",
-                bed.machines().properties(node).toString());
+        if (isController(bed))
+            OperatorCommand.run(bed, node, "quorum", "add", "--config",
+                    bed.machines().properties(node).toString());
+    }
+
+    private boolean isController(TestBed bed) {
+        return bed.machines().layout().controllers().contains(node);
     }
 
     @Override

@@ -43,7 +43,7 @@ public enum FaultKind {
     POWER("power failure of some nodes; all flush each record then",
             choices -> new PowerFailure(choices.random().nextBoolean() ? choices.shuffledNodes()
                     : choices.majority()),
-            Trait.DISK, Trait.FLUSH),
+            Trait.DISK, Trait.POWER, Trait.FLUSH),
     FLIP("a bit flips in a closed segment of one node",
             choices -> DamagedSegment.choose(Damage.FLIPPED_BIT, choices), Trait.DAMAGE, Trait.REPAIR),
     TRUNCATE("a closed segment of one node loses its end",
@@ -52,12 +52,17 @@ public enum FaultKind {
             choices -> DamagedSegment.choose(Damage.ZEROED_PAGE, choices), Trait.DAMAGE, Trait.REPAIR),
     REPLACE("a node is replaced by an empty one", choices -> new EmptiedNode(choices.node()), Trait.DAMAGE,
             Trait.TIDEMARK),
-    VOTERS("a controller loses its vote and gets it back", choices -> new ChangedVoters(choices.node()),
+    VOTERS("a controller loses its vote and gets it back", choices -> new ChangedVoters(choices.controller()),
             Trait.TIDEMARK),
     STORE("the object store of the workload tiered fails", _ -> new FailedStore(), Trait.STORE,
             Trait.TIDEMARK),
     UPGRADE("all nodes are upgraded one after the other; see --upgrade-from",
-            choices -> new RollingUpgrade(choices.shuffledNodes()), Trait.TIDEMARK);
+            choices -> new RollingUpgrade(choices.shuffledNodes()), Trait.TIDEMARK),
+    KILL_RACK("kill -9 of all nodes of a rack; see --racks", LostRack::killed, Trait.RACK),
+    CUT_RACK("a rack is cut off from the others and from the clients", LostRack::cutOff, Trait.RACK,
+            Trait.FILTER),
+    POWER_RACK("power failure of a rack, which loses what it has not flushed", LostRack::withoutPower,
+            Trait.RACK, Trait.DISK, Trait.POWER, Trait.DAMAGE);
 
     /** What distinguishes some kinds. */
     private enum Trait {
@@ -67,6 +72,10 @@ public enum FaultKind {
         DISK,
         /** Needs file systems whose writes can be blocked. */
         FREEZE,
+        /** Needs file systems that can lose what was not synced. */
+        POWER,
+        /** Takes a whole rack away. */
+        RACK,
         /** Needs a limit on the rate of a network. */
         RATE,
         /** Needs random loss of packets. */
@@ -107,9 +116,14 @@ public enum FaultKind {
         return about;
     }
 
-    /** Whether it belongs to a run that names no kinds. */
+    /** Whether it belongs to a run without racks that names no kinds. */
     public boolean isUsual() {
-        return !needsFlush() && this != UPGRADE;
+        return !needsFlush() && !losesRack() && this != UPGRADE;
+    }
+
+    /** Whether it is a {@link LostRack}, which only a run with racks can have. */
+    public boolean losesRack() {
+        return traits.contains(Trait.RACK);
     }
 
     /** Whether it may damage the data of a node: all others must then be in sync. */
@@ -140,8 +154,8 @@ public enum FaultKind {
                 case FILTER -> equipment.add(Equipment.PACKET_FILTER);
                 case DELAY -> equipment.add(Equipment.PACKET_DELAY);
                 case STORE -> equipment.add(Equipment.STORE_SWITCH);
-                case FLUSH -> equipment.add(Equipment.POWER_SWITCH);
-                case DAMAGE, REPAIR, TIDEMARK -> {
+                case POWER -> equipment.add(Equipment.POWER_SWITCH);
+                case DAMAGE, FLUSH, RACK, REPAIR, TIDEMARK -> {
                     // They need nothing on the machines.
                 }
             }

@@ -3,6 +3,8 @@ package io.tidemark.testing.faults.injection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Drops all packets between some machines.
@@ -23,6 +25,14 @@ record NetworkCut(String text, List<Way> blocked) implements ClusterFault {
         for (int other : nodes)
             addBoth(blocked, node, other);
         return new NetworkCut("cut between node " + node + " and the others", blocked);
+    }
+
+    /** Cuts some nodes off from other machines, but not from each other. */
+    static NetworkCut around(List<Integer> nodes, List<Integer> others) {
+        List<Way> blocked = new ArrayList<>();
+        for (int node : nodes)
+            others.forEach(other -> addBoth(blocked, node, other));
+        return new NetworkCut("cut between " + Choices.names(nodes) + " and all other machines", blocked);
     }
 
     /** Drops only what a node sends to the others, or only what they send to it. */
@@ -72,7 +82,7 @@ record NetworkCut(String text, List<Way> blocked) implements ClusterFault {
     /** Cuts the clients of one machine off from one node, or from all. */
     static NetworkCut clients(Choices choices) {
         int machine = choices.clientMachine();
-        List<Integer> nodes = choices.shuffledNodes();
+        List<Integer> nodes = choices.shuffledBrokers();
         boolean isWhole = choices.random().nextInt(3) == 0;
         List<Way> blocked = new ArrayList<>();
         for (int node : isWhole ? nodes : nodes.subList(0, 1))
@@ -90,14 +100,20 @@ record NetworkCut(String text, List<Way> blocked) implements ClusterFault {
 
     @Override
     public void inject(TestBed bed) throws IOException {
-        for (Way each : blocked)
-            bed.machines().network().block(each.from(), each.to());
+        for (Map.Entry<Integer, List<Integer>> each : sendersByReceiver().entrySet())
+            bed.machines().network().block(each.getValue(), each.getKey());
     }
 
     @Override
     public void heal(TestBed bed) throws IOException {
-        for (Way each : blocked)
-            bed.machines().network().pass(each.from(), each.to());
+        for (Map.Entry<Integer, List<Integer>> each : sendersByReceiver().entrySet())
+            bed.machines().network().pass(each.getValue(), each.getKey());
+    }
+
+    /** With one command for each machine, the cut of a whole rack does not take seconds to complete. */
+    private Map<Integer, List<Integer>> sendersByReceiver() {
+        return blocked.stream()
+                .collect(Collectors.groupingBy(Way::to, Collectors.mapping(Way::from, Collectors.toList())));
     }
 
     @Override

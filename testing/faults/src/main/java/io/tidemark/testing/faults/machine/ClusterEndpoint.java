@@ -72,7 +72,12 @@ public final class ClusterEndpoint {
 
     /** The bootstrap servers for clients in this process. */
     public String outsideServers() {
-        return cluster.nodes().stream().map(this::outsideAddress)
+        return outsideServers(cluster.brokers());
+    }
+
+    /** The same, of some brokers only. */
+    public String outsideServers(List<Integer> brokers) {
+        return brokers.stream().map(this::outsideAddress)
                 .map(each -> each.getHostString() + ":" + each.getPort())
                 .collect(Collectors.joining(","));
     }

@@ -1,14 +1,21 @@
 package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.RawKafkaClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a cluster is healthy: every node answers and reports the same, all brokers are there, and each partition
+ * Checks that a cluster is healthy: every broker answers and reports the same, all brokers are there, and each partition
  * has a leader and all replicas in sync. One node's report is not enough, since it may be outdated.
  */
 public final class ClusterHealth {
@@ -16,6 +23,7 @@ public final class ClusterHealth {
     public static final Duration RECOVERS_WITHIN = Duration.ofMinutes(2);
 
     private static final int POLL_MS = 100;
+    private static final int TIMEOUT_MS = 5_000;
 
     private final Machines machines;
 
@@ -36,10 +44,11 @@ public final class ClusterHealth {
 
     private @Nullable String problem() {
         Set<ReportedCluster> views = new HashSet<>();
-        for (int node = 1; node <= machines.nodes(); node++) {
+        List<Integer> brokers = machines.layout().brokers();
+        for (int node : brokers) {
             try {
                 ReportedCluster view = ReportedCluster.read(machines.endpoint(), node);
-                String problem = view.problem(machines.nodes());
+                String problem = view.problem(brokers.size());
                 if (problem != null)
                     return problem;
                 views.add(view);
@@ -47,6 +56,24 @@ public final class ClusterHealth {
                 return "node " + node + " does not answer: " + notThere;
             }
         }
-        return views.size() == 1 ? null : "the nodes report different metadata";
+        if (views.size() > 1)
+            return "the nodes report different metadata";
+        return machines.layout().hasRacks() ? quorumProblem(brokers.getFirst()) : null;
+    }
+
+    /** A controller that is no broker does not appear in the metadata, but it must be back before the next one fails. */
+    private @Nullable String quorumProblem(int broker) {
+        try (RawKafkaClient client = machines.endpoint().connect(broker, TIMEOUT_MS)) {
+            DescribeQuorumResponseData response = client.call(ApiKeys.DESCRIBE_QUORUM, (short) 0,
+                    DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION));
+            List<Integer> upToDate = response.topics().stream().flatMap(topic -> topic.partitions().stream())
+                    .flatMap(log -> log.currentVoters().stream()
+                            .filter(voter -> voter.logEndOffset() >= log.highWatermark()))
+                    .map(ReplicaState::replicaId).toList();
+            return upToDate.containsAll(machines.layout().controllers()) ? null
+                    : "of the controllers only " + upToDate + " are voters that have caught up";
+        } catch (IOException notThere) {
+            return "node " + broker + " does not describe the quorum: " + notThere;
+        }
     }
 }

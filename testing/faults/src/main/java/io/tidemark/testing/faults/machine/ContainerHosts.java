@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
+import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.cluster.ServerProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -68,8 +69,10 @@ final class ContainerHosts implements Hosts {
     }
 
     private void startAll(int nodes, int machines, boolean hasDisks) {
+        PhaseReport.STDERR.begin("building the image " + IMAGE);
         String image = new ImageFromDockerfile(IMAGE, false)
                 .withFileFromClasspath("Dockerfile", "io/tidemark/testing/faults/machine/Dockerfile").get();
+        PhaseReport.STDERR.begin("starting " + machines + " containers");
         for (int machine = 1; machine <= machines; machine++) {
             GenericContainer<?> container = container(image);
             containers.add(container);
@@ -132,11 +135,20 @@ final class ContainerHosts implements Hosts {
 
     @Override
     public String listenerSettings(int node, String clientListener, String controllerListener) {
+        return withOutsideListener(node, clientListener + "," + controllerListener, clientListener);
+    }
+
+    @Override
+    public String brokerListenerSettings(int node, String clientListener) {
+        return withOutsideListener(node, clientListener, clientListener);
+    }
+
+    private String withOutsideListener(int node, String listeners, String advertised) {
         return """
-                listeners=%1$s,%2$s,OUTSIDE://:%3$d
-                advertised.listeners=%1$s,OUTSIDE://%4$s:%5$d
+                listeners=%s,OUTSIDE://:%d
+                advertised.listeners=%s,OUTSIDE://%s:%d
                 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:PLAINTEXT"""
-                .formatted(clientListener, controllerListener, OUTSIDE_PORT, container(node).getHost(),
+                .formatted(listeners, OUTSIDE_PORT, advertised, container(node).getHost(),
                         container(node).getMappedPort(OUTSIDE_PORT));
     }
 

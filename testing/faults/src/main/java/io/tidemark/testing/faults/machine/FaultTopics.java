@@ -20,6 +20,8 @@ public final class FaultTopics {
     public static final String MIRRORED = "faults-mirrored";
     /** The topic of a saturating load, which no workload uses. */
     public static final String SATURATED = "faults-saturated";
+    /** The topic that the harness itself writes to while a rack is away. */
+    public static final String RACKS = "faults-racks";
 
     private static final String SECOND = "faults-b";
     private static final int REPLICAS = 3;

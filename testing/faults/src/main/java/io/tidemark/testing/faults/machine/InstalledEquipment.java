@@ -2,6 +2,7 @@ package io.tidemark.testing.faults.machine;
 
 import java.io.IOException;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,8 @@ final class InstalledEquipment {
             case DISKS -> disks = hosts.createDisks();
             case CLOCKS -> clocks = NodeClocks.create(hosts, nodes);
             case PACKET_FILTER ->
-                require("Cuts need iptables", () -> network.block(1, 1), () -> network.pass(1, 1));
+                require("Cuts need iptables", () -> network.block(List.of(1), 1),
+                        () -> network.pass(List.of(1), 1));
             case RATE_LIMITS -> require("A slow network needs tc and the kernel's tbf",
                     () -> network.startRateLimit(1, 1_000), () -> network.endRateLimit(1));
             case PACKET_LOSS -> require("A lossy network needs the module statistic of iptables",

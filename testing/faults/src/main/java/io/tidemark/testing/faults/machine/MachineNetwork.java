@@ -2,6 +2,7 @@ package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.PacketDelay;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -18,14 +19,18 @@ public final class MachineNetwork {
         this.hosts = hosts;
     }
 
-    /** Makes a machine drop the packets from another one, until {@link #pass} is called as often. */
-    public void block(int from, int to) throws IOException {
-        hosts.shell(to, "iptables -w -I INPUT -s " + hosts.address(from) + " -j DROP");
+    /** Makes a machine drop the packets from some others, until {@link #pass} is called as often. */
+    public void block(List<Integer> from, int to) throws IOException {
+        hosts.shell(to, "iptables -w -I " + blockRule(from));
     }
 
     /** Removes one {@link #block}. */
-    public void pass(int from, int to) throws IOException {
-        hosts.shell(to, "iptables -w -D INPUT -s " + hosts.address(from) + " -j DROP");
+    public void pass(List<Integer> from, int to) throws IOException {
+        hosts.shell(to, "iptables -w -D " + blockRule(from));
+    }
+
+    private String blockRule(List<Integer> from) {
+        return "INPUT -s " + String.join(",", from.stream().map(hosts::address).toList()) + " -j DROP";
     }
 
     /** Makes a machine drop some of the packets that it receives. */

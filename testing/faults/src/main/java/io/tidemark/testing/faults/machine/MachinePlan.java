@@ -8,12 +8,13 @@ import java.util.stream.Stream;
 /**
  * The machines that a run wants.
  *
- * @param shards the number of shards of each node, and so the number of nodes
+ * @param shards the number of shards of each node
  * @param settings lines of a properties file for each node, beside what a cluster needs
  * @param hasObjectStore whether topics can be tiered
  * @param isCombined whether the cluster is secured, and has a {@link PeerCluster}
  */
-public record MachinePlan(Platform platform, NodeSoftware software, List<Integer> shards, String settings,
+public record MachinePlan(Platform platform, NodeSoftware software, ClusterLayout layout,
+        List<Integer> shards, String settings,
         Set<Equipment> equipment, boolean hasObjectStore, boolean isCombined) {
     public MachinePlan {
         shards = List.copyOf(shards);
@@ -25,6 +26,6 @@ public record MachinePlan(Platform platform, NodeSoftware software, List<Integer
     }
 
     public int nodes() {
-        return shards.size();
+        return layout.nodes();
     }
 }

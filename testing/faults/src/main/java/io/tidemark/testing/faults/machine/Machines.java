@@ -2,6 +2,7 @@ package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.ServerProcess;
 import io.tidemark.testing.cluster.liveness.Disruptions;
@@ -28,7 +29,10 @@ public final class Machines implements AutoCloseable {
 
     private static final int CLIENT_MACHINES = 2;
     private static final String LAUNCHER = "bin/tidemark";
+    /** Twelve nodes share one machine, of whose memory each would take up to a quarter. TIDEMARK_OPTS overrides it. */
+    private static final Map<String, String> SMALL_HEAP = Map.of("JDK_JAVA_OPTIONS", "-Xmx256m");
 
+    private final ClusterLayout layout;
     private final Hosts hosts;
     private final MachineNetwork network;
     private final InstalledEquipment equipment;
@@ -41,6 +45,7 @@ public final class Machines implements AutoCloseable {
 
     private Machines(Path directory, MachinePlan plan, Hosts hosts) throws Exception {
         this.hosts = hosts;
+        layout = plan.layout();
         network = new MachineNetwork(hosts);
         equipment = InstalledEquipment.install(plan, hosts);
         store = plan.hasObjectStore() ? ObjectDirectory.create(hosts) : null;
@@ -51,12 +56,14 @@ public final class Machines implements AutoCloseable {
         Path earlier = software.upgradeFrom();
         starts = new NodeStarts(hosts, equipment,
                 earlier == null ? null : hosts.install(earlier).resolve(LAUNCHER));
+        if (layout.hasRacks())
+            starts.addVariables(SMALL_HEAP);
         IntFunction<Path> data = node -> equipment.disks().map(disks -> disks.directory(node).resolve("data"))
                 .orElse(hosts.shared().resolve("data-" + node));
         ClusterSecurity security = plan.isCombined() ? new ClusterSecurity() : null;
         String settings = plan.settings() + (store == null ? "" : store.settings())
                 + (security == null ? "" : security.nodeSettings());
-        cluster = software.product().cluster(directory, data, launcher, plan.shards(), settings, starts);
+        cluster = software.product().cluster(directory, data, launcher, plan, settings, starts);
         for (int node : cluster.nodes())
             hosts.upload(node, properties(node));
         endpoint = new ClusterEndpoint(cluster, hosts, 1, security);
@@ -75,6 +82,7 @@ public final class Machines implements AutoCloseable {
         Hosts hosts = plan.platform().create(directory, plan.nodes(), plan.nodes() + CLIENT_MACHINES,
                 plan.equipment().contains(Equipment.DISKS));
         try {
+            PhaseReport.STDERR.begin("preparing the machines for the faults");
             return new Machines(directory, plan, hosts);
         } catch (Exception | AssertionError e) {
             hosts.close();
@@ -95,6 +103,10 @@ public final class Machines implements AutoCloseable {
     /** The number of nodes. */
     public int nodes() {
         return cluster.size();
+    }
+
+    public ClusterLayout layout() {
+        return layout;
     }
 
     /** The number of machines for clients. */

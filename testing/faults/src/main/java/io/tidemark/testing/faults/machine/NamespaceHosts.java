@@ -2,6 +2,7 @@ package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.DirectoryTree;
 import io.tidemark.testing.cluster.Namespaces;
+import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.cluster.Removal;
 import io.tidemark.testing.cluster.ServerProcess;
 import io.tidemark.testing.cluster.cloud.CloudMachines;
@@ -35,6 +36,7 @@ final class NamespaceHosts implements Hosts {
 
     /** @throws IOException if this machine does not support namespaces, with the reason */
     static NamespaceHosts create(Path directory, int nodes, int machines) throws IOException {
+        PhaseReport.STDERR.begin("creating " + machines + " network namespaces");
         Removal removal = Removal.start();
         try {
             removal.add(List.of("rm -rf '" + directory + "'/{data-*,store}"));
@@ -49,6 +51,7 @@ final class NamespaceHosts implements Hosts {
 
     /** Applies a profile to the nodes' machines and checks it; removes all machines if that fails. */
     NamespaceHosts limitTo(CloudProfile profile) throws IOException {
+        PhaseReport.STDERR.begin("applying and measuring the limits of the profile");
         try {
             cloud = CloudMachines.create(profile, new CloudMachines.Sizes(nodes, 1, CLOUD_VOLUME_GIB),
                     namespaces, directory, removal);

@@ -45,6 +45,11 @@ final class NodeStarts implements NodeLauncher {
     }
 
     @Override
+    public String brokerListenerSettings(int node, String clientListener) {
+        return hosts.brokerListenerSettings(node, clientListener);
+    }
+
+    @Override
     public ServerProcess start(int node, List<String> command, Map<String, String> environment, Path output)
             throws IOException {
         boolean isEarlier = earlierLauncher != null && !upgraded.contains(node);

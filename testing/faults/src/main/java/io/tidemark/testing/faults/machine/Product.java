@@ -10,7 +10,6 @@ import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -24,12 +23,15 @@ public enum Product {
         }
 
         @Override
-        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, List<Integer> shards,
+        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, MachinePlan plan,
                 String settings, NodeLauncher hosts) throws Exception {
             // An earlier release warns about the key and ignores it, so an upgrade may change the number.
-            return TidemarkCluster.create(home, data, launcher, shards.size(),
-                    node -> "num.shards=" + shards.get(node - 1) + "\n" + settings,
-                    hosts);
+            IntFunction<String> ofNode = node -> "num.shards=" + plan.shards().get(node - 1) + "\n"
+                    + plan.layout().rackSetting(node) + settings;
+            return plan.layout().hasRacks()
+                    ? TidemarkCluster.withSeparateRoles(home, data, launcher,
+                            plan.layout().controllers().size(), plan.nodes(), ofNode, hosts)
+                    : TidemarkCluster.create(home, data, launcher, plan.nodes(), ofNode, hosts);
         }
     },
     /** Apache Kafka, for comparison. */
@@ -47,9 +49,9 @@ public enum Product {
         }
 
         @Override
-        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, List<Integer> shards,
+        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, MachinePlan plan,
                 String settings, NodeLauncher hosts) throws Exception {
-            return KafkaCluster.format(home, data, KAFKA_JARS, shards.size(), settings, hosts);
+            return KafkaCluster.format(home, data, KAFKA_JARS, plan.nodes(), settings, hosts);
         }
     };
 
@@ -61,8 +63,8 @@ public enum Product {
      * Creates a cluster below a directory, without starting it.
      *
      * @param launcher where {@code hosts} have {@code bin/tidemark}
-     * @param shards the number of shards of each node, where the product has shards
+     * @param settings those of the plan, and those that its machines need
      */
-    abstract ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, List<Integer> shards,
+    abstract ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, MachinePlan plan,
             String settings, NodeLauncher hosts) throws Exception;
 }

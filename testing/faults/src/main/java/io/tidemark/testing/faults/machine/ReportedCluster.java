@@ -53,9 +53,9 @@ public record ReportedCluster(Set<Integer> brokers, Map<String, PartitionView> p
 
     /** Returns what keeps the cluster from being healthy, or null. */
     @Nullable
-    String problem(int nodes) {
-        if (brokers.size() < nodes)
-            return "of " + nodes + " brokers only " + brokers + " are there";
+    String problem(int allBrokers) {
+        if (brokers.size() < allBrokers)
+            return "of " + allBrokers + " brokers only " + brokers + " are there";
         for (Map.Entry<String, PartitionView> each : partitions.entrySet()) {
             PartitionView partition = each.getValue();
             if (partition.leader() < 0 || !partition.isr().equals(partition.replicas()))

@@ -1,6 +1,7 @@
 package io.tidemark.testing.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,8 +36,8 @@ public final class LoopImages implements AutoCloseable {
     }
 
     /**
-     * A file that is written at the last moment and never synced: it is missing afterwards, which proves that the power
-     * failed.
+     * A file that is written at the last moment and never synced: its content is missing afterwards, which shows that
+     * the power failed. Its name may survive, in a commit of the journal that another file's sync had already asked for.
      */
     private static final String WITNESS = "witness";
 
@@ -233,8 +234,14 @@ public final class LoopImages implements AutoCloseable {
         String mountPoint = directory(index).toString();
         SystemCommand.run(List.of("umount", mountPoint));
         SystemCommand.run(mount(index));
-        if (Files.exists(directory(index).resolve(WITNESS)))
-            throw new AssertionError("Unsynced data was not lost in " + mountPoint);
+        Path witness = directory(index).resolve(WITNESS);
+        try {
+            if (Files.exists(witness) && Files.size(witness) > 0)
+                throw new AssertionError("Unsynced data was not lost in " + mountPoint);
+            Files.deleteIfExists(witness);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the commands that remove everything, for a shell that outlives this process. */

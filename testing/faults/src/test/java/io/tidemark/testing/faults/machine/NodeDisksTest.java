@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +52,18 @@ class NodeDisksTest {
         assertThat(write(2)).hasContent("written");
         disks.clear(1);
         assertThat(write(1)).hasContent("written");
+    }
+
+    /** A sync that is under way when the power fails commits the names of all new files, but not their content. */
+    @Test
+    void aPowerFailureCountsEvenIfTheJournalHasTheNameOfItsWitness() throws IOException {
+        Path witness = disks.directory(1).resolve("witness");
+        try (FileChannel name = FileChannel.open(witness, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            name.force(true);
+        }
+        disks.cutPower(List.of(1), List.of());
+        disks.restart(1);
+        assertThat(witness).doesNotExist();
     }
 
     @Test

@@ -44,36 +44,6 @@ final class FaultRun implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofMinutes(4);
     /** The longest check of liveness before the faults of a run. */
     private static final Duration LIVENESS = Duration.ofMinutes(1);
-    /**
-     * Segments close soon, so that there are some to damage. Only the clients' own requests create topics: a broker
-     * that was cut off would create a deleted one again, for a producer that has asked it before.
-     */
-    private static final String SETTINGS = """
-            auto.create.topics.enable=false
-            default.replication.factor=3
-            min.insync.replicas=2
-            offsets.topic.num.partitions=8
-            transaction.state.log.num.partitions=8
-            log.segment.bytes=1048576
-            log.roll.ms=15000
-            """;
-
-    /** Groups notice a killed member within a round of faults, and compaction and pruning happen in each. */
-    private static final String WORKLOAD_SETTINGS = """
-            group.consumer.min.session.timeout.ms=10000
-            group.consumer.session.timeout.ms=10000
-            group.consumer.min.heartbeat.interval.ms=1000
-            group.consumer.heartbeat.interval.ms=1000
-            group.share.min.heartbeat.interval.ms=1000
-            group.share.heartbeat.interval.ms=1000
-            group.share.min.record.lock.duration.ms=5000
-            group.share.record.lock.duration.ms=5000
-            group.share.delivery.count.limit=10
-            share.coordinator.state.topic.num.partitions=8
-            share.coordinator.snapshot.update.records.per.snapshot=50
-            share.coordinator.state.topic.prune.interval.ms=10000
-            log.cleaner.backoff.ms=2000
-            """;
 
     private final RunOptions options;
     private final RunDirectory directory;
@@ -110,19 +80,12 @@ final class FaultRun implements AutoCloseable {
         if (FaultWorkload.lackWriter(options.workloads()))
             throw new IOException("The workloads " + options.workloadNames()
                     + " have nothing to read: add one that writes, such as idempotent");
-        boolean needsFlush = options.faults().stream().filter(options::isPossible)
-                .anyMatch(FaultKind::needsFlush);
-        String settings = SETTINGS + WORKLOAD_SETTINGS
-                + (options.hasRegistry() || options.isCombined() ? Machines.HTTP_SETTINGS : "")
-                + (options.isSteady() ? UsageWatch.SETTINGS : "")
-                + (options.isSaturated() ? SaturatingLoad.SETTINGS : "")
-                + (needsFlush ? "log.flush.interval.messages=1\n" : "");
         RunDirectory directory = RunDirectory.create(parent);
         RunLog log = new RunLog(directory);
         try {
             return new FaultRun(options, directory, log, Machines.create(directory.nodes(),
                     new MachinePlan(options.platform(), options.software(), options.layout(),
-                            options.shardsOfNodes(), settings,
+                            options.shardsOfNodes(), RunSettings.of(options),
                             equipment,
                             options.hasObjectStore(), options.isCombined())));
         } catch (Exception e) {

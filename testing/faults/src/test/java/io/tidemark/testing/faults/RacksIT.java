@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A run of {@code scripts/faults --racks}. Each run has another seed; {@code -Dseed=K} repeats one. */
-@EnabledIfSystemProperty(named = "campaign", matches = "racks", disabledReason = "twelve nodes, for five minutes")
+@EnabledIfSystemProperty(named = "campaign", matches = "racks", disabledReason = "twelve nodes, for up to ten minutes")
 class RacksIT {
     private static final Duration DURATION = Duration.ofMinutes(3);
     /** Between them they use the internal topics of groups, transactions and share groups. */

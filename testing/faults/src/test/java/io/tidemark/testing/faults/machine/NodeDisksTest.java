@@ -58,7 +58,8 @@ class NodeDisksTest {
     @Test
     void aPowerFailureCountsEvenIfTheJournalHasTheNameOfItsWitness() throws IOException {
         Path witness = disks.directory(1).resolve("witness");
-        try (FileChannel name = FileChannel.open(witness, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel name = FileChannel.open(witness, StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE)) {
             name.force(true);
         }
         disks.cutPower(List.of(1), List.of());

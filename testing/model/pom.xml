@@ -66,4 +66,19 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- The large searches keep millions of states. -->
+      <id>model-campaign</id>
+      <activation>
+        <property>
+          <name>campaign</name>
+          <value>model</value>
+        </property>
+      </activation>
+      <properties>
+        <surefire.memory>-Xms6g -Xmx6g -Xmn1500m -XX:+UseSerialGC</surefire.memory>
+      </properties>
+    </profile>
+  </profiles>
 </project>

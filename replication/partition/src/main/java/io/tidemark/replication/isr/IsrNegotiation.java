@@ -133,10 +133,7 @@ final class IsrNegotiation {
         switch (outcome) {
             case Answered<CommittedIsr>(CommittedIsr committed) -> committed(attempt, committed);
             case NotDone<CommittedIsr> notDone -> notDone(attempt, notDone);
-            case Unknown<CommittedIsr> _ -> {
-                attempt.isUncertain = true;
-                retryLater(attempt);
-            }
+            case Unknown<CommittedIsr> _ -> retryUncertain(attempt);
         }
     }
 
@@ -146,7 +143,7 @@ final class IsrNegotiation {
         if (isLater && isOurs)
             listener.isrCommitted(attempt.base.withIsr(committed.isr(), committed.partitionEpoch()));
         else
-            retryLater(attempt);
+            retryUncertain(attempt); // A reassignment has ended with it, so its members are in the ISR.
     }
 
     private void notDone(Attempt attempt, NotDone<CommittedIsr> notDone) {
@@ -173,6 +170,12 @@ final class IsrNegotiation {
         current = null;
         backoffUntilMs = context.nowMs() + context.limits().isrRetryMs();
         listener.proposalRefused();
+    }
+
+    /** Repeats a proposal that may have been committed: no refusal of a later try settles it. */
+    private void retryUncertain(Attempt attempt) {
+        attempt.isUncertain = true;
+        retryLater(attempt);
     }
 
     private void retryLater(Attempt attempt) {

@@ -242,6 +242,16 @@ class FollowerTest {
     }
 
     @Test
+    void divergenceOfALogThatHasBeenReplacedSinceIsIgnored() {
+        it.follow(2, 2);
+        fetched(0, 2, 0, 0);
+        FetchPosition before = new FetchPosition(2, 2, 1, 1, 0);
+        it.run(() -> it.partition.fetching().fetched(before,
+                answer(NOTHING, 0, 0, new EpochEndOffset(1, 0))));
+        assertThat(it.log.logEndOffset()).isEqualTo(1);
+    }
+
+    @Test
     void damagedBatchesAreRejected() {
         it.follow(2, 1);
         ByteBuffer batch = batch(0, 1);

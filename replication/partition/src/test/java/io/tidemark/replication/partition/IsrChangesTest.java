@@ -318,6 +318,19 @@ class IsrChangesTest {
     }
 
     @Test
+    void memberThatWasAcceptedInALaterLeaderEpochCountsUntilTheImage() {
+        it.lead(1, 1, 2);
+        it.followerFetches(3, 0, 1);
+        it.answer(new Outcome.Answered<>(new CommittedIsr(2, BrokerIds.of(1, 3), 9)));
+        it.passMs(100);
+        it.answer(new Outcome.NotDone<>("no controller"));
+        it.passMs(1_000);
+        it.produce(1);
+        it.followerFetches(2, 1, 1);
+        assertThat(it.log.highWatermark()).isZero();
+    }
+
+    @Test
     void responseOlderThanTheImageIsIgnored() {
         it.lead(1, 1, 2);
         it.followerFetches(3, 0, 1);

@@ -80,6 +80,8 @@ enum ProtocolBug {
 
     NEW_ISR_WITH_OLD_MINIMUM(of(1).withMinInsync(1).then(LAG).then(MIN_INSYNC_CHANGE),
             "controller.decision.partition.IsrProposals", Map.of("if (!change.state().elr().isEmpty())", "if (false)")),
+    ACCEPTED_PROPOSAL_DROPPED(of(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT),
+            "replication.isr.IsrNegotiation", Map.of("retryUncertain(attempt); //", "retryLater(attempt); //")),
     OLD_ISR_WITH_NEW_MINIMUM(of(1).then(LAG).then(FENCING).then(MIN_INSYNC_CHANGE), "replication.partition.CurrentRole",
             Map.of("        assign(next);\n", "        applyMinInsync();\n        assign(next);\n"));
 

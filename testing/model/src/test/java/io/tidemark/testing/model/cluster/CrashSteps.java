@@ -61,6 +61,8 @@ record CrashSteps(SearchScope scope, ModelState state, PossibleSteps steps) {
     }
 
     private void losePower(NextState next, int id, int kept) {
+        if (!state.metadata().partition().replicas().contains(id))
+            return;
         restart(next, id, new PowerLost(kept));
         if (!scope.flushesEveryRecord())
             next.changePromises(promises -> promises.afterPowerFailure(

@@ -108,6 +108,13 @@ final class NextState {
         change(id, node -> node.withImages(List.copyOf(node.images().subList(index + 1, node.images().size()))));
     }
 
+    void applyAllImages() {
+        for (int id : SearchScope.BROKERS) {
+            while (!node(id).images().isEmpty())
+                applyImage(id, 0);
+        }
+    }
+
     /** Returns whether the controller refuses a request for its epochs. They never fall, so it always will. */
     private boolean isOutdated(LateRequest request) {
         if (!(request instanceof LateRequest.LateProposal(var proposal)))

@@ -40,6 +40,8 @@ final class PossibleSteps {
             Object... arguments) {
         NextState next = new NextState(state);
         effect.accept(next);
+        if (!scope.hasOldImages())
+            next.applyAllImages();
         ModelState after = next.build();
         if (after.equals(state))
             return;

@@ -4,7 +4,6 @@ import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.balance.MoveExecutor.Ended;
 import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.controller.call.BalanceDirective;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,15 +137,7 @@ final class BalanceJob {
 
     /** Returns how many partitions somebody else reassigns. */
     private int ofOthers(Observation now) {
-        int count = 0;
-        for (TopicImage topic : now.image().topics().all()) {
-            for (int number = 0; number < topic.partitions().size(); number++) {
-                if (topic.partitions().get(number).isReassigning()
-                        && !underWay.has(new TopicIdPartition(topic.id(), number, topic.name())))
-                    count++;
-            }
-        }
-        return count;
+        return now.image().topics().counts().reassigning() - underWay.reassigning(now);
     }
 
     /** Shows why nothing happens, and logs it unless the last obstacle was the same. */

@@ -53,8 +53,14 @@ final class MovesUnderWay {
         return executor.waitingCount();
     }
 
-    boolean has(TopicIdPartition partition) {
+    private boolean has(TopicIdPartition partition) {
         return started.containsKey(partition);
+    }
+
+    /** Returns how many of the partitions that have started to move are being reassigned. */
+    int reassigning(Observation now) {
+        return (int) started.keySet().stream().map(now::partition)
+                .filter(each -> each != null && each.isReassigning()).count();
     }
 
     void dropWaiting() {

@@ -13,6 +13,7 @@ import io.tidemark.controller.decision.partition.StalledBrokerSweep;
 import io.tidemark.controller.decision.partition.StalledBrokerSweep.Successors;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -72,6 +73,9 @@ final class StalledBrokers {
     private final SessionTimes times;
     private final BrokerReturns returns;
     private final Map<Integer, ReportedCondition> conditions = new HashMap<>();
+
+    /** Those with a stuck shard or a stalled partition, so that a heartbeat does not have to look at all conditions. */
+    private final Set<Integer> hindered = new HashSet<>();
     private final Map<Integer, Comparison> swept = new HashMap<>();
     private final StallExplanations explanations;
 
@@ -89,9 +93,13 @@ final class StalledBrokers {
     void onHeartbeat(BrokerImage broker, @Nullable StallReport report) {
         ReportedCondition condition = ReportedCondition.of(report, clock.monotonicMs());
         conditions.put(broker.id(), condition);
+        if (condition.report().getStuckMs() > 0 || condition.report().getTopicsCount() > 0)
+            hindered.add(broker.id());
+        else
+            hindered.remove(broker.id());
         returns.onHeartbeat(broker, condition.isStalled());
         explanations.onHeartbeat(broker.id(), condition);
-        if (!needsSuccessors(broker.id(), condition))
+        if (!needsSuccessors(broker.id()))
             swept.remove(broker.id());
         else if (sweeps.kind(broker.id()) == null)
             relieve(broker, condition);
@@ -99,8 +107,7 @@ final class StalledBrokers {
 
     /** Returns whether the brokers are to probe their disks, since one of them may have to be replaced. */
     boolean wantsProbes() {
-        return conditions.entrySet().stream()
-                .anyMatch(each -> needsSuccessors(each.getKey(), each.getValue()));
+        return hindered.stream().anyMatch(this::isUnfenced);
     }
 
     /** Returns the brokers that have been stalled for too long while others were doing better. */
@@ -121,7 +128,7 @@ final class StalledBrokers {
     /** Returns why the leaders on stalled brokers stay or move. A report from before a silence is not judged. */
     List<StallVerdict> verdicts() {
         Stream<StallVerdict> current = conditions.entrySet().stream()
-                .filter(each -> needsSuccessors(each.getKey(), each.getValue())
+                .filter(each -> needsSuccessors(each.getKey())
                         && clock.monotonicMs() - each.getValue().atMs() <= times.sessionMs()
                                 + times.extraMs())
                 .flatMap(each -> explanations.ofLeaders(each.getKey(), each.getValue(),
@@ -129,9 +136,8 @@ final class StalledBrokers {
         return Stream.concat(current, explanations.ofMoved()).limit(StallVerdicts.MAX_VERDICTS).toList();
     }
 
-    private boolean needsSuccessors(int brokerId, ReportedCondition condition) {
-        return (condition.report().getStuckMs() > 0 || condition.report().getTopicsCount() > 0)
-                && isUnfenced(brokerId);
+    private boolean needsSuccessors(int brokerId) {
+        return hindered.contains(brokerId) && isUnfenced(brokerId);
     }
 
     private boolean isUnfenced(int brokerId) {
@@ -206,6 +212,7 @@ final class StalledBrokers {
     /** Clears the state when this node is no longer active. */
     void forget() {
         conditions.clear();
+        hindered.clear();
         swept.clear();
         explanations.forget();
         returns.forget();

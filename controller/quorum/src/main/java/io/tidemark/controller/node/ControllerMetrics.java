@@ -2,9 +2,7 @@ package io.tidemark.controller.node;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.metadata.image.TopicsImage;
+import io.tidemark.common.metadata.image.PartitionTotals;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.metrics.ShardSlices;
@@ -16,24 +14,6 @@ import java.util.function.LongSupplier;
 
 /** The metrics of a controller: what its newest committed image says of the cluster, and its connections. */
 final class ControllerMetrics implements MetricSource {
-    /** What the partitions of an image add up to. */
-    private record Partitions(TopicsImage of, int offline, int notPreferred) {
-        static Partitions count(TopicsImage topics) {
-            int offline = 0;
-            int notPreferred = 0;
-            for (TopicImage topic : topics.all()) {
-                for (int i = 0; i < topic.partitions().size(); i++) {
-                    PartitionImage partition = topic.partitions().get(i);
-                    if (!partition.hasLeader())
-                        offline++;
-                    else if (partition.leader() != partition.preferredLeader())
-                        notPreferred++;
-                }
-            }
-            return new Partitions(topics, offline, notPreferred);
-        }
-    }
-
     private record State(ClusterImage image, boolean isActive) {
         static State of(QuorumController controller) {
             return new State(controller.committed(), controller.isActive());
@@ -45,9 +25,6 @@ final class ControllerMetrics implements MetricSource {
     private final LongSupplier uncleanElections;
     private final RpcCounters connections;
 
-    /** Counted again only after a change, since a cluster may have a million partitions. */
-    private Partitions partitions = Partitions.count(ClusterImage.EMPTY.topics());
-
     /** @param shard owns the controller */
     ControllerMetrics(Shard shard, QuorumController controller, LongSupplier uncleanElections,
             RpcCounters connections) {
@@ -58,13 +35,11 @@ final class ControllerMetrics implements MetricSource {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // Images are immutable.
     public void addTo(MetricPage page) throws InterruptedException {
         State state = ShardSlices.<QuorumController, State>read(shard, () -> List.of(controller),
                 (each, rows) -> rows.add(State.of(each))).getFirst();
         ClusterImage image = state.image;
-        if (partitions.of != image.topics())
-            partitions = Partitions.count(image.topics());
+        PartitionTotals partitions = image.topics().counts();
         int fenced = (int) image.brokers().all().stream().filter(BrokerImage::isFenced).count();
         gauge(page, "activecontrollercount", "1 on the active controller, 0 on others.",
                 state.isActive ? 1 : 0);
@@ -73,10 +48,10 @@ final class ControllerMetrics implements MetricSource {
         gauge(page, "fencedbrokercount", "Brokers that are registered, but fenced or stopped.", fenced);
         gauge(page, "globaltopiccount", "Topics of the cluster.", image.topics().size());
         gauge(page, "globalpartitioncount", "Partitions of the cluster.", image.topics().partitionCount());
-        gauge(page, "offlinepartitionscount", "Partitions without a leader.", partitions.offline);
+        gauge(page, "offlinepartitionscount", "Partitions without a leader.", partitions.leaderless());
         gauge(page, "preferredreplicaimbalancecount",
                 "Partitions that are not led by the first of their replicas.",
-                partitions.notPreferred);
+                partitions.withOtherLeader());
         page.counter("kafka_controller_controllerstats_uncleanleaderelections_total",
                 "Leaders that this controller elected although they may lack acknowledged records.")
                 .add(uncleanElections.getAsLong());

@@ -26,11 +26,14 @@ final class PartitionReplay {
     }
 
     static PartitionImage changed(PartitionImage was, PartitionChanged event, ListInterner interner) {
-        PartitionImage now = new PartitionImage(
-                brokers(PartitionChanged.REPLICAS_FIELD_NUMBER, was.replicas(), event.getReplicasCount(),
-                        event::getReplicas, event, interner),
-                brokers(PartitionChanged.ISR_FIELD_NUMBER, was.isr(), event.getIsrCount(), event::getIsr,
-                        event, interner),
+        BrokerIds replicas = brokers(PartitionChanged.REPLICAS_FIELD_NUMBER, was.replicas(),
+                event.getReplicasCount(),
+                event::getReplicas, event, interner);
+        BrokerIds isr = brokers(PartitionChanged.ISR_FIELD_NUMBER, was.isr(), event.getIsrCount(),
+                event::getIsr, event,
+                interner);
+        // Among many brokers few partitions have equal lists, so a complete ISR would keep a copy of its own.
+        PartitionImage now = new PartitionImage(replicas, isr.equals(replicas) ? replicas : isr,
                 event.hasLeader() ? event.getLeader() : was.leader(),
                 event.hasLeaderEpoch() ? event.getLeaderEpoch() : was.leaderEpoch(),
                 event.getPartitionEpoch(),

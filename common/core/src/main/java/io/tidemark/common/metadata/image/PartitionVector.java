@@ -42,6 +42,15 @@ public final class PartitionVector implements Iterable<PartitionImage> {
         return chunks[partition / CHUNK][partition % CHUNK];
     }
 
+    /** The first partition from {@code from} on that has a replica on a broker; {@code end} if none is before that. */
+    public int nextOn(int brokerId, int from, int end) {
+        int partition = from;
+        while (partition < end
+                && chunks[partition / CHUNK][partition % CHUNK].replicas().indexOf(brokerId) < 0)
+            partition++;
+        return partition;
+    }
+
     /** In the order of their numbers. */
     @Override
     public Iterator<PartitionImage> iterator() {

@@ -13,19 +13,19 @@ import org.pcollections.TreePMap;
  */
 public final class TopicsImage {
     static final TopicsImage EMPTY = new TopicsImage(TreePMap.empty(), TreePMap.empty(), 0,
-            ReplicaCounts.NONE);
+            PartitionTotals.NONE);
 
     private final TreePMap<Uuid, TopicImage> byId;
     private final TreePMap<String, Uuid> idsByName;
     private final int partitionCount;
-    private final ReplicaCounts replicaCounts;
+    private final PartitionTotals counts;
 
     TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid> idsByName, int partitionCount,
-            ReplicaCounts replicaCounts) {
+            PartitionTotals counts) {
         this.byId = byId;
         this.idsByName = idsByName;
         this.partitionCount = partitionCount;
-        this.replicaCounts = replicaCounts;
+        this.counts = counts;
     }
 
     TreePMap<Uuid, TopicImage> byId() {
@@ -36,8 +36,8 @@ public final class TopicsImage {
         return idsByName;
     }
 
-    ReplicaCounts replicaCounts() {
-        return replicaCounts;
+    public PartitionTotals counts() {
+        return counts;
     }
 
     public @Nullable TopicImage topic(Uuid id) {
@@ -89,12 +89,12 @@ public final class TopicsImage {
 
     /** The number of replicas that are assigned to a broker, including those that a reassignment adds or removes. */
     public int replicaCount(int brokerId) {
-        return replicaCounts.of(brokerId);
+        return counts.replicas(brokerId);
     }
 
     /** The brokers that have replicas, whether they are registered or not. */
     public IntStream brokersWithReplicas() {
-        return replicaCounts.brokers();
+        return counts.brokersWithReplicas();
     }
 
     @Override

@@ -163,7 +163,7 @@ final class TopicsReplay {
                 deltas.put(each.getKey(), new TopicDelta(was, now, each.getValue().changed));
         }
         return new Finished(new TopicsImage(topics.build(), names.build(), partitionCount,
-                before.replicaCounts().after(deltas.values())), deltas);
+                before.counts().after(deltas.values())), deltas);
     }
 
     /** The result of a replay. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.PartitionChanged;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -71,5 +72,18 @@ class PartitionChangeBuilderTest {
 
     private static PartitionChanged event(PartitionChangeBuilder builder) {
         return builder.toRecord().orElseThrow().getPartitionChanged();
+    }
+
+    @Test
+    void anIsrThatIsCompleteAgainTakesNoMemory() {
+        Uuid id = new Uuid(7, 7);
+        ClusterImage image = ClusterImage.EMPTY.replay(List.of(Events.registered(1, 0), Events.unfenced(1, 0),
+                Events.topic(id, "topic"), Events.created(Events.partition(id, 0, 1, 2, 3))), 1).after();
+        for (BrokerIds isr : List.of(BrokerIds.of(1, 2), BrokerIds.of(1, 2, 3))) {
+            PartitionImage was = Objects.requireNonNull(image.topics().partition(id, 0));
+            image = image.replay(new PartitionChangeBuilder(id, 0, was).isr(isr).toRecord().orElseThrow());
+        }
+        PartitionImage now = Objects.requireNonNull(image.topics().partition(id, 0));
+        assertThat(now.isr()).isSameAs(now.replicas());
     }
 }

@@ -7,16 +7,17 @@ import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Sweep;
 import java.util.List;
 
-/** A sweep over all partitions on behalf of one registration of a broker. It ends when that registration does. */
+/** A sweep over the partitions of a broker, on behalf of one of its registrations. It ends when that registration does. */
 abstract class BrokerSweep implements Sweep {
     protected final int brokerId;
     protected final long brokerEpoch;
-    protected final PartitionWalk walk = new PartitionWalk();
+    protected final PartitionWalk walk;
     private boolean isAbandoned;
 
     BrokerSweep(int brokerId, long brokerEpoch) {
         this.brokerId = brokerId;
         this.brokerEpoch = brokerEpoch;
+        walk = PartitionWalk.ofBroker(brokerId);
     }
 
     /** Whether the state of the broker still calls for the sweep. */

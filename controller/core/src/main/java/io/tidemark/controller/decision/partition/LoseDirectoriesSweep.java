@@ -15,7 +15,7 @@ import org.apache.kafka.common.Uuid;
 /**
  * Removes a broker from ISRs and leadership where its replica is in a log directory that failed while the broker runs
  * (KIP-858). The first record makes the directories offline, so that no other decision uses replicas there; then the
- * sweep visits all partitions and changes those whose replica is known to be there ({@link AssignReplicasToDirs}).
+ * sweep visits its partitions and changes those whose replica is known to be there ({@link AssignReplicasToDirs}).
  * Repeating it changes nothing more. It ends early when the broker is unregistered or re-registered.
  */
 public final class LoseDirectoriesSweep extends BrokerSweep {

@@ -13,8 +13,8 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Visits all partitions, or those of one topic, in bounded steps, each on the newest image, in the order of topic ids
- * and partition numbers. Keeps only its position. Topics and partitions may be created and deleted between steps: one
+ * Visits all partitions, or those of one topic or broker, in bounded steps, each on the newest image, in the order of
+ * topic ids and partition numbers. Keeps only its position. Topics and partitions may be created and deleted between steps: one
  * that exists throughout is visited exactly once, a new one may be missed, so decisions that create partitions must
  * respect {@link io.tidemark.controller.decision.DecisionContext#leaving}. Not thread-safe.
  */
@@ -28,24 +28,35 @@ final class PartitionWalk {
     }
 
     private static final Uuid FIRST = new Uuid(Long.MIN_VALUE, Long.MIN_VALUE);
+    private static final int ANY_BROKER = -1;
 
     private final boolean ofOneTopic;
+    private final int brokerId;
     private Uuid topicId;
     private int partition;
     private boolean isAtEnd;
 
     PartitionWalk() {
-        this(FIRST, false);
+        this(FIRST, false, ANY_BROKER);
     }
 
-    private PartitionWalk(Uuid topicId, boolean ofOneTopic) {
+    private PartitionWalk(Uuid topicId, boolean ofOneTopic, int brokerId) {
         this.topicId = topicId;
         this.ofOneTopic = ofOneTopic;
+        this.brokerId = brokerId;
     }
 
     /** Creates a walk over the partitions of one topic. */
     static PartitionWalk of(Uuid topicId) {
-        return new PartitionWalk(topicId, true);
+        return new PartitionWalk(topicId, true, ANY_BROKER);
+    }
+
+    /**
+     * Creates a walk over the partitions with a replica on one broker. It passes over the others, which count as visits:
+     * an index by broker would need more memory than the partitions themselves.
+     */
+    static PartitionWalk ofBroker(int brokerId) {
+        return new PartitionWalk(FIRST, false, brokerId);
     }
 
     /** Returns whether all partitions were visited. */
@@ -64,20 +75,30 @@ final class PartitionWalk {
                 Math.min(Sweep.MAX_VISITS, context.stepSize().visits()), visitor);
     }
 
+    /** As {@link #step}, for the partitions without a leader. The walk ends as soon as the image has none. */
+    List<MetadataRecord> stepWithoutLeader(TopicsImage topics, DecisionContext context, Visitor visitor) {
+        if (topics.counts().leaderless() > 0)
+            return step(topics, context,
+                    (topic, number, was) -> was.hasLeader() ? null : visitor.visit(topic, number, was));
+        isAtEnd = true;
+        return new ArrayList<>();
+    }
+
     List<MetadataRecord> step(TopicsImage topics, int changes, int mostVisits, Visitor visitor) {
         List<MetadataRecord> records = new ArrayList<>();
         Iterator<TopicImage> following = following(topics);
         for (int visits = 0; visits < mostVisits && following.hasNext(); visits++) {
             TopicImage topic = following.next();
             enter(topic.id());
-            if (partition >= topic.partitions().size())
+            int size = topic.partitions().size();
+            if (partition >= size)
                 visits--; // the last step ended after its last partition: a step of one visit has to get past it
-            int end = partition + Math.min(topic.partitions().size() - partition, mostVisits - visits);
+            int end = partition + Math.min(size - partition, mostVisits - visits);
             int first = partition;
-            while (partition < end && records.size() < changes)
+            while (records.size() < changes && advance(topic, end))
                 visit(topic, visitor, records);
             visits += partition - first;
-            if (partition < topic.partitions().size())
+            if (partition < size)
                 return records;
         }
         isAtEnd = !following.hasNext();
@@ -96,6 +117,13 @@ final class PartitionWalk {
             return;
         topicId = id;
         partition = 0;
+    }
+
+    /** Goes on to the next partition that is to be visited; returns false if there is none before the end. */
+    private boolean advance(TopicImage topic, int end) {
+        if (brokerId != ANY_BROKER)
+            partition = topic.partitions().nextOn(brokerId, partition, end);
+        return partition < end;
     }
 
     private void visit(TopicImage topic, Visitor visitor, List<MetadataRecord> records) {

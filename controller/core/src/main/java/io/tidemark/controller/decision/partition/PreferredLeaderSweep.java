@@ -3,34 +3,26 @@ package io.tidemark.controller.decision.partition;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.PartitionTotals;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Sweep;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves leadership back to the preferred replicas (auto.leader.rebalance.enable). First counts, for each broker that
- * may lead, how many of its preferred partitions are led by others; then elects the brokers where that is more than
- * leader.imbalance.per.broker.percentage, wherever they are in sync.
+ * Moves leadership back to the preferred replicas (auto.leader.rebalance.enable). The first step finds the brokers that
+ * may lead, and of whose preferred partitions others lead more than leader.imbalance.per.broker.percentage. They are
+ * elected wherever they are in sync.
  */
 public final class PreferredLeaderSweep implements Sweep {
-    /** The partitions whose preferred leader is one broker. */
-    private static final class Balance {
-        int partitions;
-        int ledByOthers;
-    }
-
-    private final Map<Integer, Balance> balances = new HashMap<>();
-    private final PartitionWalk counting = new PartitionWalk();
-    private final PartitionWalk moving = new PartitionWalk();
     private final IntPredicate isSteady;
+    private PartitionWalk moving = new PartitionWalk();
+    /** Empty before the first step. */
     private Set<Integer> outOfBalance = Set.of();
     private int moved;
     private boolean done;
@@ -46,8 +38,11 @@ public final class PreferredLeaderSweep implements Sweep {
 
     @Override
     public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
-        if (!counting.isAtEnd())
-            return count(image, context);
+        if (outOfBalance.isEmpty() && !done)
+            begin(image, context);
+        done = outOfBalance.isEmpty() || image.topics().counts().awaitingPreferredLeader() == 0;
+        if (done)
+            return List.of();
         PartitionDecisions partitions = new PartitionDecisions(image, context);
         List<MetadataRecord> records = moving.step(image.topics(), context,
                 (topic, partition, was) -> visit(partitions, topic, partition, was));
@@ -56,30 +51,19 @@ public final class PreferredLeaderSweep implements Sweep {
         return records;
     }
 
-    private List<MetadataRecord> count(ClusterImage image, DecisionContext context) {
-        List<MetadataRecord> none = counting.step(image.topics(), context, (topic, partition, was) -> {
-            Balance balance = balances.computeIfAbsent(was.preferredLeader(), id -> new Balance());
-            balance.partitions++;
-            if (was.leader() != was.preferredLeader())
-                balance.ledByOthers++;
-            return null;
-        });
-        if (counting.isAtEnd()) {
-            outOfBalance = outOfBalance(image, context);
-            done = outOfBalance.isEmpty();
-        }
-        return none;
+    private void begin(ClusterImage image, DecisionContext context) {
+        outOfBalance = outOfBalance(image, context);
+        if (outOfBalance.size() == 1)
+            moving = PartitionWalk.ofBroker(outOfBalance.iterator().next());
     }
 
     private Set<Integer> outOfBalance(ClusterImage image, DecisionContext context) {
         int percentage = context.config().get(ReplicationKeys.LEADER_IMBALANCE_PER_BROKER_PERCENTAGE);
-        Set<Integer> found = new HashSet<>();
-        balances.forEach((id, balance) -> {
-            boolean tooMany = 100L * balance.ledByOthers > (long) percentage * balance.partitions;
-            if (tooMany && isSteady.test(id) && context.mayLead(image, id))
-                found.add(id);
-        });
-        return found;
+        PartitionTotals counts = image.topics().counts();
+        return image.brokers().byId().keySet().stream()
+                .filter(id -> 100L * counts.notLedBy(id) > (long) percentage * counts.preferring(id)
+                        && isSteady.test(id) && context.mayLead(image, id))
+                .collect(Collectors.toSet());
     }
 
     private @Nullable MetadataRecord visit(PartitionDecisions partitions, TopicImage topic, int partition,

@@ -45,7 +45,7 @@ public final class RegisterBrokerSweep implements Sweep {
     /** Whether all directories of the previous incarnation are missing. */
     private final boolean lacksAll;
 
-    private final PartitionWalk walk = new PartitionWalk();
+    private final PartitionWalk walk;
     private boolean done;
     private long brokerEpoch = NONE;
 
@@ -62,6 +62,7 @@ public final class RegisterBrokerSweep implements Sweep {
         this.registration = registration;
         this.stoppedCleanly = stoppedCleanly;
         brokerId = registration.getBrokerId();
+        walk = PartitionWalk.ofBroker(brokerId);
         replacedEpoch = epoch(image);
         registration.getLogDirectoriesList().forEach(each -> directories.add(UuidValues.toUuid(each)));
         BrokerImage before = image.brokers().broker(brokerId);
@@ -101,8 +102,7 @@ public final class RegisterBrokerSweep implements Sweep {
             PartitionImage was) {
         Uuid directory = was.directory(brokerId);
         boolean isKnown = !directory.equals(Uuid.ZERO_UUID) && !ReplicaDirectories.isMark(directory);
-        boolean lostLog = was.replicas().contains(brokerId)
-                && (isKnown ? !directories.contains(directory) : lacksAll);
+        boolean lostLog = isKnown ? !directories.contains(directory) : lacksAll;
         boolean mayLackRecords = lostLog || !stoppedCleanly || (lacksDirectory && !isKnown);
         if (!was.isr().contains(brokerId)
                 && !(mayLackRecords && was.eligibleLeaderReplicas().contains(brokerId))

@@ -35,9 +35,9 @@ public final class UncleanElectionSweep implements Sweep {
     @Override
     public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
         PartitionDecisions partitions = new PartitionDecisions(image, context);
-        return walk.step(image.topics(), context,
-                (topic, partition, was) -> was.hasLeader() ? null
-                        : partitions.record(topic, partition, was, RequestedChange.none(was)));
+        return walk.stepWithoutLeader(image.topics(), context,
+                (topic, partition, was) -> partitions.record(topic, partition, was,
+                        RequestedChange.none(was)));
     }
 
     @Override

@@ -26,10 +26,9 @@ public final class UnfenceSweep extends BrokerSweep {
                 ? ReplicaEligibility.unfencing(image, context, brokerId)
                 : ReplicaEligibility.of(image, context);
         PartitionDecisions partitions = new PartitionDecisions(image, context, eligibility);
-        List<MetadataRecord> records = walk.step(image.topics(), context,
-                (topic, partition, was) -> !was.hasLeader() && was.replicas().contains(brokerId)
-                        ? partitions.record(topic, partition, was, RequestedChange.none(was))
-                        : null);
+        List<MetadataRecord> records = walk.stepWithoutLeader(image.topics(), context,
+                (topic, partition, was) -> partitions.record(topic, partition, was,
+                        RequestedChange.none(was)));
         if (broker.isFenced())
             records.addFirst(MetadataRecord.newBuilder()
                     .setBrokerUnfenced(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
@@ -19,7 +20,8 @@ class PartitionWalkTest {
             Uuid id = new Uuid(1, i + 1);
             image = image.replay(Events.topic(id, "topic" + i));
             for (int each = 0; each < PARTITIONS[i]; each++)
-                image = image.replay(Events.created(Events.partition(id, each, 1)));
+                image = image.replay(Events.created(
+                        each % 2 == 0 ? Events.partition(id, each, 1, 2) : Events.partition(id, each, 1)));
         }
         return image;
     }
@@ -39,6 +41,24 @@ class PartitionWalkTest {
             }
             assertThat(visited).as("steps of %s", visits).containsExactly("topic0-0", "topic0-1", "topic1-0",
                     "topic2-0", "topic2-1", "topic2-2", "topic4-0");
+        }
+    }
+
+    @Test
+    void theWalkOfABrokerVisitsEachOfItsPartitionsOnce() {
+        ClusterImage image = cluster();
+        for (int visits = 1; visits <= 9; visits++) {
+            PartitionWalk walk = PartitionWalk.ofBroker(2);
+            List<String> visited = new ArrayList<>();
+            for (int steps = 0; !walk.isAtEnd(); steps++) {
+                assertThat(steps).as("steps of %s", visits).isLessThan(20);
+                walk.step(image.topics(), 1, visits, (topic, partition, _) -> {
+                    visited.add(topic.name() + "-" + partition);
+                    return MetadataRecord.getDefaultInstance();
+                });
+            }
+            assertThat(visited).as("steps of %s", visits).containsExactly("topic0-0", "topic1-0", "topic2-0",
+                    "topic2-2", "topic4-0");
         }
     }
 }

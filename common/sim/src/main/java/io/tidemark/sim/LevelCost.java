@@ -35,6 +35,11 @@ public final class LevelCost {
         calls++;
     }
 
+    /** Returns the calls so far, for a test that compares the costs of its own operations. */
+    public static long calls() {
+        return calls;
+    }
+
     /**
      * Runs an operation in rounds until its list overflows, and in the campaign to ten times the bound. It may cost half
      * a call for each entry more than in the cheapest round: enough for a deeper tree or an eviction, but not for a pass

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,7 @@ public final class SimulatedScheduler {
     private final PriorityQueue<PendingTimer> timers = new PriorityQueue<>();
     private final SimulatedShard timeouts = shard("timeouts");
     private @Nullable SimulatedShard running;
+    private BiConsumer<SimulatedShard, Runnable> interceptor = (_, task) -> task.run();
     private long timersSet;
     private long steps;
     private long fingerprint;
@@ -91,6 +93,11 @@ public final class SimulatedScheduler {
      */
     public SimulatedShard shard(String name) {
         return process(name).shard(name);
+    }
+
+    /** Passes each further task and its shard to an interceptor, which must run it, and may measure it. */
+    public void intercept(BiConsumer<SimulatedShard, Runnable> each) {
+        interceptor = each;
     }
 
     /** The number of tasks that have run. */
@@ -189,7 +196,7 @@ public final class SimulatedScheduler {
         fingerprint ^= fingerprint >>> 32;
         try {
             runningAs(shard, () -> {
-                shard.step();
+                interceptor.accept(shard, shard::step);
                 return shard;
             });
         } catch (RuntimeException | Error e) {
@@ -219,6 +226,11 @@ public final class SimulatedScheduler {
             if (!next.isOff())
                 next.shard.execute(next::ring);
         }
+    }
+
+    /** Runs a task later, outside all processes. */
+    void after(long delayNanos, Runnable task) {
+        timeouts.scheduleNanos(delayNanos, task);
     }
 
     Shard.Timer startTimer(SimulatedShard shard, long delayNanos, Runnable task) {

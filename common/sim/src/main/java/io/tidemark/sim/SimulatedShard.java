@@ -63,7 +63,20 @@ public final class SimulatedShard implements Shard {
         return scheduler.startTimer(this, delayNanos, task);
     }
 
-    SimulatedProcess process() {
+    /**
+     * Lets the running task take time: the shard's next task begins so much later, while other shards go on. What the
+     * running task has sent is not delayed.
+     */
+    public void occupy(long nanos) {
+        isBlocked = true;
+        scheduler.notRunnable(this);
+        scheduler.after(nanos, () -> {
+            isBlocked = false;
+            wake();
+        });
+    }
+
+    public SimulatedProcess process() {
         return process;
     }
 

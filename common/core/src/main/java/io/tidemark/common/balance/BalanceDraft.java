@@ -144,6 +144,15 @@ final class BalanceDraft {
                 && (brokers.rack(from) == brokers.rack(to) || rackExcess(partition, to) < 0);
     }
 
+    /** Whether {@link #canMove} allows a replica to change its rack at all. Moves within racks do not change that. */
+    boolean canChangeRacks(int partition) {
+        int most = mostInOneRack[replicas[partition].length];
+        int inFullRacks = 0;
+        for (int broker : replicas[partition])
+            inFullRacks += rackExcess(partition, broker) == 0 ? 1 : 0;
+        return inFullRacks < most * brokers.racks();
+    }
+
     /** Moves a replica, and with it the preferred leader if it is that. */
     void move(int partition, int from, int to, MoveReason reason) {
         replicas[partition][position(partition, from)] = to;

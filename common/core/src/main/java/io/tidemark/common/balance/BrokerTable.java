@@ -15,6 +15,7 @@ final class BrokerTable {
 
     /** How many brokers each rack has that may keep replicas. */
     private final int[] rackSizes;
+    private final int rackCount;
     private final int active;
 
     BrokerTable(BalanceInput input) {
@@ -34,6 +35,7 @@ final class BrokerTable {
             if (brokers.get(i).role() != BrokerRole.DRAINED)
                 rackSizes[racks[i]]++;
         }
+        rackCount = rackNumbers.size();
         active = (int) brokers.stream().filter(each -> each.role() == BrokerRole.ACTIVE).count();
     }
 
@@ -64,6 +66,11 @@ final class BrokerTable {
 
     int rack(int broker) {
         return racks[broker];
+    }
+
+    /** How many racks there are. */
+    int racks() {
+        return rackCount;
     }
 
     int numberOf(int id) {

@@ -19,9 +19,11 @@ final class EvenLeaders {
     /** The movable partitions that each broker leads. */
     private final SortedNumbers[] led;
 
-    /** For each broker that a search has reached: the one before it, and the partition that connects them. */
+    /** For each two brokers, how many of these partitions the first one leads and the second one holds. */
+    private final int[][] shared;
+
+    /** For each broker that a search has reached, the one before it. */
     private final int[] previous;
-    private final int[] connections;
 
     EvenLeaders(BalanceDraft draft) {
         this.draft = draft;
@@ -30,13 +32,20 @@ final class EvenLeaders {
         led = new SortedNumbers[brokers.size()];
         Arrays.setAll(led, _ -> new SortedNumbers());
         previous = new int[brokers.size()];
-        connections = new int[brokers.size()];
+        shared = new int[brokers.size()][brokers.size()];
         for (int each = 0; each < draft.size(); each++) {
             int leader = draft.replicas(each)[0];
             leaders.add(leader, 1);
-            if (draft.partition(each).isMovable())
+            if (draft.partition(each).isMovable()) {
                 led[leader].add(each);
+                share(each, leader, 1);
+            }
         }
+    }
+
+    private void share(int partition, int leader, int change) {
+        for (int holder : draft.replicas(partition))
+            shared[leader][holder] += change;
     }
 
     void run() {
@@ -98,14 +107,12 @@ final class EvenLeaders {
         Deque<Integer> reached = begin(start);
         while (!reached.isEmpty() && best == NONE) {
             int from = reached.remove();
-            for (int i = 0; i < led[from].size(); i++) {
-                for (int to : draft.replicas(led[from].get(i))) {
-                    if (connect(from, to, led[from].get(i)))
-                        reached.add(to);
-                    if (to != start && brokers.isActive(to) && leaders.value(to) < most
-                            && (best == NONE || leaders.value(to) < leaders.value(best)))
-                        best = to;
-                }
+            for (int to = 0; to < previous.length; to++) {
+                if (!connect(from, to))
+                    continue;
+                reached.add(to);
+                if (leaders.value(to) < (best == NONE ? most : leaders.value(best)))
+                    best = to;
             }
         }
         return best;
@@ -115,13 +122,11 @@ final class EvenLeaders {
         Deque<Integer> reached = begin(start);
         while (!reached.isEmpty()) {
             int from = reached.remove();
-            for (int i = 0; i < led[from].size(); i++) {
-                for (int to : draft.replicas(led[from].get(i))) {
-                    if (connect(from, to, led[from].get(i)))
-                        reached.add(to);
-                    if (to == target)
-                        return true;
-                }
+            if (connect(from, target))
+                return true;
+            for (int to = 0; to < previous.length; to++) {
+                if (connect(from, to))
+                    reached.add(to);
             }
         }
         return false;
@@ -135,11 +140,10 @@ final class EvenLeaders {
         return reached;
     }
 
-    private boolean connect(int from, int to, int partition) {
-        if (previous[to] != NONE || !brokers.isActive(to))
+    private boolean connect(int from, int to) {
+        if (previous[to] != NONE || shared[from][to] == 0 || !brokers.isActive(to))
             return false;
         previous[to] = from;
-        connections[to] = partition;
         return true;
     }
 
@@ -147,10 +151,20 @@ final class EvenLeaders {
     private void follow(int start, int end, MoveReason reason) {
         for (int to = end; to != start; to = previous[to]) {
             int from = previous[to];
-            led[from].remove(connections[to]);
-            led[to].add(connections[to]);
-            draft.lead(connections[to], to, reason);
+            int partition = smallestShared(from, to);
+            led[from].remove(partition);
+            share(partition, from, -1);
+            led[to].add(partition);
+            share(partition, to, 1);
+            draft.lead(partition, to, reason);
         }
         leaders.move(start, end, 1);
+    }
+
+    private int smallestShared(int leader, int holder) {
+        int position = 0;
+        while (!draft.isOn(led[leader].get(position), holder))
+            position++;
+        return led[leader].get(position);
     }
 }

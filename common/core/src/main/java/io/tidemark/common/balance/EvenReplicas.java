@@ -2,7 +2,6 @@ package io.tidemark.common.balance;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -37,6 +36,15 @@ final class EvenReplicas {
     private final Evenness bytes;
     private final Evenness load;
 
+    /**
+     * The partitions of each broker that may go to another rack. With a replica in each rack there are none, and a
+     * search among all its partitions would fail again for each move.
+     */
+    private final SortedNumbers[] unconfined;
+
+    /** The active brokers. They keep their order from the last move, so sorting them again takes little. */
+    private final List<Integer> partners;
+
     // The best step that was found, and its gain
     private double gain;
     private int from;
@@ -53,13 +61,29 @@ final class EvenReplicas {
         replicas = new Evenness(brokers, Evenness.TOLERANCE, Math.nextDown(1.0));
         bytes = new Evenness(brokers, Evenness.TOLERANCE, LEAST_BYTES);
         load = new Evenness(brokers, LOAD_TOLERANCE, LEAST_LOAD);
+        partners = new ArrayList<>(
+                IntStream.range(0, brokers.size()).filter(brokers::isActive).boxed().toList());
+        unconfined = new SortedNumbers[brokers.size()];
+        Arrays.setAll(unconfined, _ -> new SortedNumbers());
         for (int each = 0; each < draft.size(); each++) {
+            boolean isUnconfined = isUnconfined(each);
             for (int broker : draft.replicas(each)) {
+                if (isUnconfined)
+                    unconfined[broker].add(each);
                 replicas.add(broker, 1);
                 bytes.add(broker, draft.partition(each).bytes());
                 load.add(broker, draft.partition(each).meanLoad());
             }
         }
+    }
+
+    private boolean isUnconfined(int partition) {
+        return draft.partition(partition).isMovable() && draft.canChangeRacks(partition);
+    }
+
+    /** The partitions of one broker among which to search for a move to another, the smallest first. */
+    private SortedNumbers candidates(int source, int target) {
+        return brokers.rack(source) == brokers.rack(target) ? draft.held(source) : unconfined[source];
     }
 
     void run() {
@@ -88,10 +112,14 @@ final class EvenReplicas {
 
     private int worst(Evenness shares, boolean[] isStuck) {
         int worst = NONE;
-        for (int each = 0; each < isStuck.length; each++) {
-            if (brokers.isActive(each) && !isStuck[each] && shares.excess(each) > 1
-                    && (worst == NONE || shares.excess(each) > shares.excess(worst)))
+        double furthest = shares.bound();
+        double mean = shares.mean();
+        for (int each : partners) {
+            double distance = Math.abs(shares.value(each) - mean);
+            if (!isStuck[each] && (distance > furthest || (distance == furthest && each < worst))) {
                 worst = each;
+                furthest = distance;
+            }
         }
         return worst;
     }
@@ -99,10 +127,11 @@ final class EvenReplicas {
     private boolean findStep(Evenness shares, BalanceGoal goal, int broker) {
         gain = LEAST_GAIN;
         boolean isAbove = shares.value(broker) > shares.mean();
-        List<Integer> partners = new ArrayList<>(
-                IntStream.range(0, brokers.size()).filter(brokers::isActive).boxed().toList());
-        Comparator<Integer> ascending = Comparator.comparingLong(shares::value);
-        partners.sort(isAbove ? ascending : ascending.reversed());
+        int direction = isAbove ? 1 : -1;
+        partners.sort((a, b) -> {
+            int order = direction * Long.compare(shares.value(a), shares.value(b));
+            return order != 0 ? order : a - b;
+        });
         int examined = 0;
         for (int partner : partners) {
             if (examined++ >= FIRST_PARTNERS && gain > LEAST_GAIN)
@@ -133,7 +162,7 @@ final class EvenReplicas {
 
     /** Examines moves of partitions of about a size. */
     private void examineMoves(int giver, int taker, double size) {
-        SortedNumbers held = draft.held(giver);
+        SortedNumbers held = candidates(giver, taker);
         int ideal = firstOfSize(held, size);
         int examined = 0;
         for (int i = ideal; i < held.size() && examined < NEAR; i++)
@@ -145,7 +174,7 @@ final class EvenReplicas {
 
     /** Examines exchanges in which the giver's partition is larger by about a size. */
     private void examineExchanges(int giver, int taker, double size) {
-        SortedNumbers held = draft.held(giver);
+        SortedNumbers held = candidates(giver, taker);
         int ideal = firstOfSize(held, size);
         int examined = 0;
         for (int i = ideal; i < held.size() && examined < NEAR; i++)
@@ -158,7 +187,7 @@ final class EvenReplicas {
     private int examineExchange(int giver, int taker, int partition, double size) {
         if (!draft.canMove(partition, giver, taker))
             return 0;
-        SortedNumbers held = draft.held(taker);
+        SortedNumbers held = candidates(taker, giver);
         int ideal = firstOfSize(held, draft.partition(partition).bytes() - size);
         int examined = 0;
         for (int i = ideal; i < held.size() && examined < NEAR; i++)
@@ -244,6 +273,10 @@ final class EvenReplicas {
     }
 
     private void move(int partition, int giver, int taker, MoveReason reason) {
+        if (isUnconfined(partition)) {
+            unconfined[giver].remove(partition);
+            unconfined[taker].add(partition);
+        }
         draft.move(partition, giver, taker, reason);
         replicas.move(giver, taker, 1);
         bytes.move(giver, taker, draft.partition(partition).bytes());

@@ -66,11 +66,6 @@ final class Evenness {
         return Math.abs(values[broker] - mean());
     }
 
-    /** By how many times the share of a broker exceeds the bound, above or below the mean. */
-    double excess(int broker) {
-        return distance(broker) / bound();
-    }
-
     /** The deviation from the mean in percent: the one before all moves, unless the broker was even then. */
     long percent(int broker) {
         double now = values[broker] - mean();
@@ -89,7 +84,8 @@ final class Evenness {
     }
 
     /**
-     * By how much a move makes the shares of two brokers more even: the decrease of their squared excesses. Negative
+     * By how much a move makes the shares of two brokers more even: the decrease of their squared deviations, in
+     * units of the bound. Negative
      * infinity if one of them would then need a change, and be further from the mean than either is now.
      */
     double gain(int from, int to, long value) {

@@ -69,5 +69,18 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <!-- One JVM holds the images and the logs of a whole cluster. -->
+      <id>scale</id>
+      <activation>
+        <property>
+          <name>campaign</name>
+          <value>scale</value>
+        </property>
+      </activation>
+      <properties>
+        <surefire.memory>-Xms2g -Xmx4g -XX:+UseSerialGC</surefire.memory>
+      </properties>
+    </profile>
   </profiles>
 </project>

@@ -12,6 +12,7 @@ import io.tidemark.controller.active.MetadataQuorum;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.active.QuorumListener;
 import io.tidemark.controller.balance.AutomaticBalance;
+import io.tidemark.controller.call.CallServer;
 import io.tidemark.controller.identity.ControllerIdentity;
 import io.tidemark.controller.identity.HelloHandler;
 import io.tidemark.controller.identity.MetadataLogDirectory;
@@ -36,11 +37,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** A controller's machine and its running process, if any. */
 final class ModelControllerNode implements FaultTarget {
+    /**
+     * What a test chooses about its controllers.
+     *
+     * @param settings lines of the configuration file
+     * @param imageCheck gets the process's name and each of its committed images
+     * @param port may observe the calls to the controller
+     */
+    record Customization(List<String> settings, BiConsumer<String, ClusterImage> imageCheck,
+            UnaryOperator<CallServer> port) {}
+
     /** One incarnation: the controller as in production, on simulated ports. */
     final class Incarnation implements QuorumListener, ControllerActivationListener {
         final SimulatedProcess process;
@@ -81,11 +96,9 @@ final class ModelControllerNode implements FaultTarget {
             controller.addActivationListener(balance);
             pulls.balance(balance);
             HelloHandler handler = new HelloHandler(identity, List::of);
-            new SimulatedCallPort(host(), shard,
-                    new ControllerCallServer(
-                            hello -> handler.handle(hello, controller.committed(), whoIsActive()),
-                            new ForwardService(controller, ServedCommands.of(lifecycle)), pulls,
-                            lifecycle));
+            new SimulatedCallPort(host(), shard, customization.port.apply(new ControllerCallServer(
+                    hello -> handler.handle(hello, controller.committed(), whoIsActive()),
+                    new ForwardService(controller, ServedCommands.of(lifecycle)), pulls, lifecycle)));
         }
 
         private io.tidemark.controller.call.ActiveController whoIsActive() {
@@ -147,7 +160,7 @@ final class ModelControllerNode implements FaultTarget {
 
         private void requireSameImage() {
             clusterId = identity.clusterId();
-            world.history.requireEqual(process.toString(), controller.committed());
+            customization.imageCheck.accept(process.toString(), controller.committed());
         }
     }
 
@@ -159,6 +172,7 @@ final class ModelControllerNode implements FaultTarget {
     private final SimulatedClock clock;
     private final NodeConfig config;
     private final ControllerLimits controllerLimits;
+    private final Customization customization;
     private final Uuid directoryId;
     private final SimulatedDisk disk;
     private String clusterId = "";
@@ -166,7 +180,17 @@ final class ModelControllerNode implements FaultTarget {
     private long balancingMovesOfTheDead;
     private @Nullable Incarnation incarnation;
 
+    /** Creates a controller with short intervals, whose images must be those of the world's history. */
     ModelControllerNode(ModelWorld world, int id, ControllerLimits controllerLimits) {
+        this(world, id, controllerLimits, randomness -> new Customization(
+                List.of("leader.imbalance.check.interval.seconds=" + (1 + randomness.nextInt(5)),
+                        "auto.replica.rebalance.enable=" + (world.seed % 2 == 0),
+                        "replica.imbalance.check.interval.seconds=10"),
+                world.history::requireEqual, UnaryOperator.identity()));
+    }
+
+    ModelControllerNode(ModelWorld world, int id, ControllerLimits controllerLimits,
+            Function<SeededRandomness, Customization> choice) {
         this.world = world;
         this.id = id;
         this.controllerLimits = controllerLimits;
@@ -174,12 +198,10 @@ final class ModelControllerNode implements FaultTarget {
         clock = world.scheduler.clock().ofAnotherMachine();
         directoryId = new Uuid(id + 1, 2);
         disk = diskWithDirectory(world.seed);
-        config = NodeConfigs.of("node.id=" + id, "process.roles=controller",
+        customization = choice.apply(randomness);
+        config = NodeConfigs.of(Stream.concat(Stream.of("node.id=" + id, "process.roles=controller",
                 "controller.quorum.voters=0@a:9093,1@b:9093,2@c:9093", "controller.listener.names=CONTROLLER",
-                "listeners=CONTROLLER://:9093",
-                "leader.imbalance.check.interval.seconds=" + (1 + randomness.nextInt(5)),
-                "auto.replica.rebalance.enable=" + (world.seed % 2 == 0),
-                "replica.imbalance.check.interval.seconds=10");
+                "listeners=CONTROLLER://:9093"), customization.settings.stream()).toArray(String[]::new));
     }
 
     private static SimulatedDisk diskWithDirectory(long seed) {

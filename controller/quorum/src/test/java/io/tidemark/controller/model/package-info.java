@@ -6,6 +6,9 @@
  * the invariants, small classes named for their claims. {@link io.tidemark.controller.model.CommandOutcomes} has the
  * commands that were sent and their outcomes, and compares them with the committed entries.
  *
+ * <p>{@link io.tidemark.controller.model.ScaleCluster} has the same controllers with a hundred brokers, and counts what
+ * single events cost them.
+ *
  * <p>All of it belongs to the test's thread.
  */
 @NullMarked

@@ -19,8 +19,13 @@ import java.io.UncheckedIOException;
  * @param term the term of that entry
  * @param bytes the image's records
  */
-record RaftSnapshot(long index, int term, ByteString bytes) {
+public record RaftSnapshot(long index, int term, ByteString bytes) {
     static RaftSnapshot of(ClusterImage image, long index, int term) {
+        return new RaftSnapshot(index, term, bytesOf(image));
+    }
+
+    /** Returns the records of an image, as the product writes and sends them. */
+    public static ByteString bytesOf(ClusterImage image) {
         ByteString.Output bytes = ByteString.newOutput();
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         try {
@@ -30,7 +35,7 @@ record RaftSnapshot(long index, int term, ByteString bytes) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new RaftSnapshot(index, term, bytes.toByteString());
+        return bytes.toByteString();
     }
 
     ClusterImage image() {

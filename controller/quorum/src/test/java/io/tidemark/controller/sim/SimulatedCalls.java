@@ -65,6 +65,7 @@ public final class SimulatedCalls implements ControllerCalls {
     private final long incarnation;
     private final Map<Integer, Connection> connections = new LinkedHashMap<>();
     private long numbers;
+    private boolean sendsCopies = true;
 
     /**
      * Creates the calls of one process.
@@ -83,6 +84,12 @@ public final class SimulatedCalls implements ControllerCalls {
         this.greeting = greeting;
         host.receiveDatagrams(SimulatedCallPort.ANSWERED_COPIES_PORT, shard,
                 (_, message) -> copyArrived((Copy) message));
+    }
+
+    /** Sends each request only once, for a test that counts messages. */
+    public SimulatedCalls withoutCopies() {
+        sendsCopies = false;
+        return this;
     }
 
     @Override
@@ -138,7 +145,7 @@ public final class SimulatedCalls implements ControllerCalls {
             Request request = new Request(id, number, call.request);
             connection.send(request);
             boolean mayCopy = call.request instanceof PullRequest || call.request instanceof HelloRequest;
-            if (mayCopy && randomness.oneIn(COPIED_ONE_IN))
+            if (sendsCopies && mayCopy && randomness.oneIn(COPIED_ONE_IN))
                 host.sendDatagram(controllers.apply(nodeId), SimulatedCallPort.COPIES_PORT, request);
         }
 

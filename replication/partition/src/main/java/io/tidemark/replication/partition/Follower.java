@@ -144,7 +144,8 @@ final class Follower implements PartitionRole {
         boolean fits = staged == null && !isWaitingForStore
                 && sent.leaderEpoch() == registration.leaderEpoch()
                 && sent.fetchOffset() == local.log().logEndOffset()
-                && (response.diverging() == null || sent.lastFetchedEpoch() == local.log().epochOfLastRecord());
+                && (response.diverging() == null
+                        || sent.lastFetchedEpoch() == local.log().epochOfLastRecord());
         if (!fits)
             return FollowerStep.Continue.INSTANCE;
         if (response.error() == Errors.OFFSET_OUT_OF_RANGE)

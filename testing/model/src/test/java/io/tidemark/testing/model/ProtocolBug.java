@@ -32,10 +32,13 @@ enum ProtocolBug {
             "a follower joins the ISR without all records from before the leader's epoch"),
     SENT_COUNTS_AS_REPLICATED(of(2).withResponsesInFlight(2),
             "pipelined records count as replicated when they are sent"),
-    IDLE_FOLLOWER_NEVER_JOINS(of(0).then(FENCING), "a follower that has nothing to fetch never joins the ISR"),
-    LONGER_LOG_IGNORED(of(1).then(BLACKOUT), "the last known leader leads although another replica has a longer log"),
+    IDLE_FOLLOWER_NEVER_JOINS(of(0).then(FENCING),
+            "a follower that has nothing to fetch never joins the ISR"),
+    LONGER_LOG_IGNORED(of(1).then(BLACKOUT),
+            "the last known leader leads although another replica has a longer log"),
     MIN_ACKS_IGNORED(of(1).withAcks(1).with("min.acks", "all"), "min.acks has no effect"),
-    SUCCESSOR_NOT_ASKED(of(1).then(FENCING), "a replaced leader does not ask its successor about writes in doubt"),
+    SUCCESSOR_NOT_ASKED(of(1).then(FENCING),
+            "a replaced leader does not ask its successor about writes in doubt"),
 
     // Kafka's corrections of the protocol, undone.
 
@@ -45,11 +48,14 @@ enum ProtocolBug {
             Map.of("end.leaderEpoch() >= fetch.lastFetchedEpoch() && ", "")),
     KIP_841_FENCED_BROKER_JOINS(of(0).then(LAG).then(FENCING), "controller.decision.DecisionContext",
             Map.of(" && broker.canLead()", "", " && !broker.isFenced()", "")),
-    KIP_903_BROKER_EPOCH_UNCHECKED(of(1).then(LAG).then(POWER_FAILURE), "controller.decision.partition.IsrProposals",
+    KIP_903_BROKER_EPOCH_UNCHECKED(of(1).then(LAG).then(POWER_FAILURE),
+            "controller.decision.partition.IsrProposals",
             Map.of("member.brokerEpoch() == ANY_EPOCH", "true")),
-    KIP_966_COMMITS_BELOW_MINIMUM(of(1).then(LAG), "the high watermark moves while too few replicas are in sync"),
+    KIP_966_COMMITS_BELOW_MINIMUM(of(1).then(LAG),
+            "the high watermark moves while too few replicas are in sync"),
     KIP_966_UNCLEAN_BROKER_ELIGIBLE(of(1).withMinInsync(3).then(POWER_FAILURE),
-            "controller.decision.partition.PartitionRules", Map.of(" || id == requested.uncleanReplica()", "")),
+            "controller.decision.partition.PartitionRules",
+            Map.of(" || id == requested.uncleanReplica()", "")),
 
     // Further rules of this product.
 
@@ -58,7 +64,8 @@ enum ProtocolBug {
                     "if (text.contains(MOUNT) && !isSameMount(text, disk, logDirectory))", "if (false)")),
     PROPOSED_MEMBER_NOT_AWAITED(of(1).then(LAG), "replication.isr.HighWatermark",
             Map.of(" || negotiation.mayContain(follower.brokerId())", "")),
-    REFUSAL_SETTLES_LATE_PROPOSAL(of(1).then(LAG).then(LATE_PROPOSAL).then(FENCING), "replication.isr.IsrNegotiation",
+    REFUSAL_SETTLES_LATE_PROPOSAL(of(1).then(LAG).then(LATE_PROPOSAL).then(FENCING),
+            "replication.isr.IsrNegotiation",
             Map.of("if (attempt.isUncertain) {", "if (false) {")),
     UNCHANGED_PROPOSAL_KEEPS_EPOCH(of(1).then(LAG).then(LATE_PROPOSAL).then(FENCING),
             "controller.decision.partition.IsrProposals",
@@ -69,8 +76,10 @@ enum ProtocolBug {
             .then(POWER_FAILURE), "controller.decision.partition.PartitionRules",
             Map.of("staying.containsAll(planned.adding())", "true",
                     "staying.size() >= config.minInsyncReplicas(target.size())", "true")),
-    REMOVAL_KEEPS_LEADER_EPOCH(of(1).withMinInsync(1).withReplicas(List.of(1, 2), List.of(List.of(1), List.of(2)))
-            .thenTwoOf(REASSIGNMENT), "controller.decision.partition.PartitionState",
+    REMOVAL_KEEPS_LEADER_EPOCH(
+            of(1).withMinInsync(1).withReplicas(List.of(1, 2), List.of(List.of(1), List.of(2)))
+                    .thenTwoOf(REASSIGNMENT),
+            "controller.decision.partition.PartitionState",
             Map.of("builder.newLeaderEpoch();", "moved = false;")),
     ELIGIBLE_AFTER_LOWER_MINIMUM(of(1).then(LAG).then(MIN_INSYNC_CHANGE),
             "controller.decision.config.EligibleReplicaCleanup",
@@ -79,10 +88,13 @@ enum ProtocolBug {
     // Bugs of release 1.1.0 that the search has found.
 
     NEW_ISR_WITH_OLD_MINIMUM(of(1).withMinInsync(1).then(LAG).then(MIN_INSYNC_CHANGE),
-            "controller.decision.partition.IsrProposals", Map.of("if (!change.state().elr().isEmpty())", "if (false)")),
+            "controller.decision.partition.IsrProposals",
+            Map.of("if (!change.state().elr().isEmpty())", "if (false)")),
     ACCEPTED_PROPOSAL_DROPPED(of(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT),
-            "replication.isr.IsrNegotiation", Map.of("retryUncertain(attempt); //", "retryLater(attempt); //")),
-    OLD_ISR_WITH_NEW_MINIMUM(of(1).then(LAG).then(FENCING).then(MIN_INSYNC_CHANGE), "replication.partition.CurrentRole",
+            "replication.isr.IsrNegotiation",
+            Map.of("retryUncertain(attempt); //", "retryLater(attempt); //")),
+    OLD_ISR_WITH_NEW_MINIMUM(of(1).then(LAG).then(FENCING).then(MIN_INSYNC_CHANGE),
+            "replication.partition.CurrentRole",
             Map.of("        assign(next);\n", "        applyMinInsync();\n        assign(next);\n"));
 
     @SuppressWarnings("ImmutableEnumChecker")

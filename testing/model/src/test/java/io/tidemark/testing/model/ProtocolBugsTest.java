@@ -25,10 +25,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(QuietLogging.class)
 class ProtocolBugsTest {
-    private static final Path STORIES = Path.of(System.getProperty("tidemark.root", "../.."), "testing/model/stories");
+    private static final Path STORIES = Path.of(System.getProperty("tidemark.root", "../.."),
+            "testing/model/stories");
 
     static Stream<ProtocolBug> bugs() {
-        return Stream.of(ProtocolBug.values()).filter(each -> each.name().contains(System.getProperty("mutation", "")));
+        return Stream.of(ProtocolBug.values())
+                .filter(each -> each.name().contains(System.getProperty("mutation", "")));
     }
 
     @ParameterizedTest

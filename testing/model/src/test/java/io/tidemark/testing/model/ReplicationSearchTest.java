@@ -36,7 +36,8 @@ class ReplicationSearchTest {
     /** What the heap of the campaign holds. */
     private static final int MAX_STATES = 12_000_000;
 
-    private static final Disturbance[] ANY = {KILL, POWER_FAILURE, FENCING, SHUTDOWN, LAG, LATE_PROPOSAL, LATE_FETCH,
+    private static final Disturbance[] ANY = {KILL, POWER_FAILURE, FENCING, SHUTDOWN, LAG, LATE_PROPOSAL,
+        LATE_FETCH,
         MIN_INSYNC_CHANGE, PREFERRED_ELECTION};
     private static final SearchScope TWO_REPLICAS = of(1).withReplicas(List.of(1, 2),
             List.of(List.of(2, 3), List.of(1, 3), List.of(1, 2, 3)));
@@ -60,14 +61,18 @@ class ReplicationSearchTest {
             named("a fencing, then any fault", of(1).then(FENCING).then(ANY)),
             named("a shutdown, then any fault", of(1).then(SHUTDOWN).then(ANY)),
             named("lag, then any fault", of(1).then(LAG).then(ANY)),
-            named("another minimum or a late fetch, then any fault", of(1).then(MIN_INSYNC_CHANGE, LATE_FETCH).then(ANY)),
+            named("another minimum or a late fetch, then any fault",
+                    of(1).then(MIN_INSYNC_CHANGE, LATE_FETCH).then(ANY)),
             named("a late proposal, then a fencing", of(1).then(LAG).then(LATE_PROPOSAL).then(FENCING)),
             named("a reassignment, then a fault",
-                    TWO_REPLICAS.then(REASSIGNMENT).then(POWER_FAILURE, FENCING, LAG, MIN_INSYNC_CHANGE, LATE_PROPOSAL)),
-            named("fewer replicas", of(1).withReplicas(List.of(1, 2, 3), List.of(List.of(2, 3), List.of(1, 2), List.of(3)))
-                    .thenTwoOf(REASSIGNMENT)),
-            named("more replicas", of(1).withReplicas(List.of(1), List.of(List.of(1, 2), List.of(2, 3), List.of(1, 2, 3)))
-                    .thenTwoOf(REASSIGNMENT)),
+                    TWO_REPLICAS.then(REASSIGNMENT).then(POWER_FAILURE, FENCING, LAG, MIN_INSYNC_CHANGE,
+                            LATE_PROPOSAL)),
+            named("fewer replicas",
+                    of(1).withReplicas(List.of(1, 2, 3), List.of(List.of(2, 3), List.of(1, 2), List.of(3)))
+                            .thenTwoOf(REASSIGNMENT)),
+            named("more replicas",
+                    of(1).withReplicas(List.of(1), List.of(List.of(1, 2), List.of(2, 3), List.of(1, 2, 3)))
+                            .thenTwoOf(REASSIGNMENT)),
             named("a blackout of three replicas", of(1).withoutOldImages().then(BLACKOUT)));
 
     static Stream<Named<SearchScope>> scopes() {
@@ -82,7 +87,8 @@ class ReplicationSearchTest {
         ExhaustiveSearch.Verdict verdict = ExhaustiveSearch.of(model, MAX_STATES);
         if (verdict.counterexample() instanceof Counterexample found)
             fail(found.report());
-        System.err.printf("%s: %,d states, %,d transitions, %,d reactions of brokers%n", test.getDisplayName(),
+        System.err.printf("%s: %,d states, %,d transitions, %,d reactions of brokers%n",
+                test.getDisplayName(),
                 verdict.states(), verdict.transitions(), model.reactions());
     }
 }

@@ -17,9 +17,11 @@ class SecondOpinionTest {
     @Test
     void protocolOfTheManualHoldsAndEachMistakeIsFound() throws Exception {
         assumeTrue(isInstalled("spin") && isInstalled("gcc"), "needs spin and gcc");
-        String script = Path.of(System.getProperty("tidemark.root", "../.."), "testing/model/second-opinion/check")
+        String script = Path
+                .of(System.getProperty("tidemark.root", "../.."), "testing/model/second-opinion/check")
                 .toString();
-        Process check = new ProcessBuilder(Seeds.isCampaign("model") ? List.of(script) : List.of(script, "--quick"))
+        Process check = new ProcessBuilder(
+                Seeds.isCampaign("model") ? List.of(script) : List.of(script, "--quick"))
                 .redirectErrorStream(true).start();
         String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         System.err.print(output);

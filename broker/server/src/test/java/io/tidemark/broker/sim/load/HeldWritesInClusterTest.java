@@ -25,7 +25,8 @@ class HeldWritesInClusterTest {
     }
 
     private static void run(Class<? extends LongConsumer> runner, int seeds, Path patched) throws Exception {
-        LongConsumer simulation = new MutatedProduct(SimulatedWrite.withSmallWindows(runner).change(), patched)
+        LongConsumer simulation = new MutatedProduct(SimulatedWrite.withSmallWindows(runner).change(),
+                patched)
                 .simulation(runner);
         Seeds.forEach("overload", seeds, 2_000, simulation::accept);
     }

@@ -42,7 +42,8 @@ public final class BrokerStates {
     Reaction learn(KnownBroker from, BrokerInput input) {
         RunningBroker running = brokerIn(from);
         BrokerOutput output = running.handle(input);
-        KnownBroker next = known.computeIfAbsent(running.view(), view -> new KnownBroker(this, view, new KnownBroker.FirstPath(from, input)));
+        KnownBroker next = known.computeIfAbsent(running.view(),
+                view -> new KnownBroker(this, view, new KnownBroker.FirstPath(from, input)));
         learned++;
         idle.putLast(next.equals(from) ? next : crossCheck(running, next, from, input), running);
         if (idle.size() > MAX_IDLE)
@@ -63,7 +64,8 @@ public final class BrokerStates {
     }
 
     /** Returns the state in which it leaves the broker. */
-    private KnownBroker crossCheck(RunningBroker running, KnownBroker state, KnownBroker from, BrokerInput cause) {
+    private KnownBroker crossCheck(RunningBroker running, KnownBroker state, KnownBroker from,
+            BrokerInput cause) {
         Optional<Map.Entry<BrokerInput, Reaction>> sample = state.reactions().entrySet().stream()
                 .skip(learned % Math.max(1, state.reactions().size())).findFirst();
         if (sample.isEmpty())
@@ -78,7 +80,8 @@ public final class BrokerStates {
                     But they react differently to %s:
                     %s %s %s
                     %s %s %s""".formatted(state.history(), from.history(), cause, sample.get().getKey(),
-                    expected.next().view(), expected.next().view().internals(), expected.output(), running.view(),
+                    expected.next().view(), expected.next().view().internals(), expected.output(),
+                    running.view(),
                     running.view().internals(), output));
         return expected.next();
     }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param internals what matters only for the comparison
  */
 public record BrokerView(int id, ProcessView process, @Nullable MetadataSnapshot image, ReplicaView replica,
-        List<UnansweredWrite> writes, @Nullable AlterPartitionRequestData proposal, @Nullable DoubtQuestion question,
+        List<UnansweredWrite> writes, @Nullable AlterPartitionRequestData proposal,
+        @Nullable DoubtQuestion question,
         LogEndReport report, String internals) {
     public static final long UNREGISTERED = -1;
 
@@ -63,7 +64,8 @@ public record BrokerView(int id, ProcessView process, @Nullable MetadataSnapshot
         FetchPosition position = replica.position();
         String role = !isRegistered() ? "not registered"
                 : isLeader() ? "leads" : position != null ? "follows " + position.leader() : "waits";
-        return "broker %d: %s, log %s, high watermark %d%s".formatted(id, role, log(), replica.highWatermark(),
+        return "broker %d: %s, log %s, high watermark %d%s".formatted(id, role, log(),
+                replica.highWatermark(),
                 proposal == null ? "" : ", proposes " + proposedIsr(proposal));
     }
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param batches never changed
  */
-public record FetchAnswer(Errors error, long highWatermark, long logStartOffset, @Nullable EpochEndOffset diverging,
+public record FetchAnswer(Errors error, long highWatermark, long logStartOffset,
+        @Nullable EpochEndOffset diverging,
         ByteBuffer batches) {
     static FetchAnswer of(FetchedPartition read) {
         LogRegion region = read.records();

@@ -66,7 +66,8 @@ final class ModelledProcess {
         this.store = store;
         images = new MetadataCache(config, null);
         replicas = new ReplicaHost(new ReplicaHost.Dependencies(config, List.of(shard),
-                new ShardPlacement(config.nodeId(), 1, _ -> 0), store, shard, clock, new FailingFaultHandler(), images,
+                new ShardPlacement(config.nodeId(), 1, _ -> 0), store, shard, clock,
+                new FailingFaultHandler(), images,
                 _ -> _ -> {}, (request, callback) -> {
                     proposal = request;
                     onOutcome = callback;
@@ -87,7 +88,8 @@ final class ModelledProcess {
             }
             case ImageArrives(MetadataSnapshot metadata) -> apply(metadata);
             case WriteArrives(char value, int acks) -> write(value, acks);
-            case FetchArrives(PartitionFetch fetch, boolean isNew) -> fetched = FetchAnswer.of(fetch(fetch, isNew));
+            case FetchArrives(PartitionFetch fetch, boolean isNew) ->
+                fetched = FetchAnswer.of(fetch(fetch, isNew));
             case RecordsArrive(var position, FetchAnswer answer) -> {
                 if (find() instanceof Partition replica)
                     replica.fetching().fetched(position, answer.toResponse());
@@ -127,7 +129,8 @@ final class ModelledProcess {
     }
 
     private @Nullable Partition find() {
-        return replicas.shards().getFirst().find(PARTITION) instanceof PartitionLookup.Hosted(Partition found) ? found
+        return replicas.shards().getFirst().find(PARTITION) instanceof PartitionLookup.Hosted(Partition found)
+                ? found
                 : null;
     }
 
@@ -150,15 +153,18 @@ final class ModelledProcess {
                 replica == null ? "no replica" : String.valueOf(replica.registration()),
                 replica != null && replica.isLeader() ? PrivateState.ofLeader(replica) : "");
         return new BrokerView(config.nodeId(), new ProcessView(epoch, previousEpoch, hasLostPower), image,
-                log == null ? new ReplicaView(List.of(), 0, 0, null, null) : viewOf(log, replica), writers.unanswered(),
+                log == null ? new ReplicaView(List.of(), 0, 0, null, null) : viewOf(log, replica),
+                writers.unanswered(),
                 proposal, writers.question(), nextReport(), internals.toString());
     }
 
     private static ReplicaView viewOf(PartitionLog log, @Nullable Partition replica) {
-        List<StoredValue> values = log.read(0, log.logEndOffset(), Integer.MAX_VALUE, true) instanceof LogRead.Records(
-                var region) ? StoredValue.decode(FetchAnswer.bytesOf(region)) : List.of();
+        List<StoredValue> values = log.read(0, log.logEndOffset(), Integer.MAX_VALUE,
+                true) instanceof LogRead.Records(var region) ? StoredValue.decode(FetchAnswer.bytesOf(region))
+                        : List.of();
         if (values.size() != log.logEndOffset())
-            throw new IllegalStateException("Read " + values + " of a log that ends at " + log.logEndOffset());
+            throw new IllegalStateException(
+                    "Read " + values + " of a log that ends at " + log.logEndOffset());
         return new ReplicaView(values, (int) log.highWatermark(), (int) log.recoveryPoint(),
                 replica != null && replica.isLeader() ? PrivateState.followers(replica) : null,
                 replica == null ? null : replica.fetching().nextFetch());

@@ -51,13 +51,15 @@ final class ModelledWriters {
     /** @param write the value, with the place that it gets if it is appended */
     void send(UnansweredWrite write, int acks) {
         char value = write.stored().value();
-        ProduceRequestData request = new ProduceRequestData().setAcks((short) acks).setTimeoutMs(Integer.MAX_VALUE);
+        ProduceRequestData request = new ProduceRequestData().setAcks((short) acks)
+                .setTimeoutMs(Integer.MAX_VALUE);
         request.topicData().add(new ProduceRequestData.TopicProduceData().setName(PARTITION.topic())
                 .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData()
                         .setRecords(MemoryRecords.readableRecords(StoredValue.batchOf(value))))));
         unanswered.add(write);
         requests.serve(VERSION, request, response -> {
-            var result = ((ProduceResponseData) response).responses().iterator().next().partitionResponses().getFirst();
+            var result = ((ProduceResponseData) response).responses().iterator().next().partitionResponses()
+                    .getFirst();
             unanswered.remove(write);
             answers.add(new WriteAnswer(value, Errors.forCode(result.errorCode()), result.baseOffset()));
         });
@@ -87,12 +89,15 @@ final class ModelledWriters {
 
     void answerQuestion(FetchAnswer answer) {
         EpochEndOffset end = Objects.requireNonNullElse(answer.diverging(), EpochEndOffset.UNDEFINED);
-        FetchResponseData.PartitionData log = new FetchResponseData.PartitionData().setErrorCode(answer.error().code())
+        FetchResponseData.PartitionData log = new FetchResponseData.PartitionData()
+                .setErrorCode(answer.error().code())
                 .setHighWatermark(answer.highWatermark()).setLogStartOffset(answer.logStartOffset())
                 .setDivergingEpoch(
-                        new FetchResponseData.EpochEndOffset().setEpoch(end.leaderEpoch()).setEndOffset(end.endOffset()));
+                        new FetchResponseData.EpochEndOffset().setEpoch(end.leaderEpoch())
+                                .setEndOffset(end.endOffset()));
         question = null;
-        onAnswer.accept(new FetchResponseData().setResponses(List.of(new FetchResponseData.FetchableTopicResponse()
-                .setTopicId(PARTITION.topicId()).setPartitions(List.of(log)))));
+        onAnswer.accept(
+                new FetchResponseData().setResponses(List.of(new FetchResponseData.FetchableTopicResponse()
+                        .setTopicId(PARTITION.topicId()).setPartitions(List.of(log)))));
     }
 }

@@ -41,12 +41,14 @@ final class PrivateState {
     static String ofLeader(Partition leader) {
         Object attempt = find(get(leader, LEADER + ".isr.negotiation"), "current");
         return get(leader, LEADER + ".epochStartOffset") + " " + (attempt == null ? "settled"
-                : Stream.of("base", "proposedIsr", "members", "isUncertain").map(each -> get(attempt, each)).toList());
+                : Stream.of("base", "proposedIsr", "members", "isUncertain").map(each -> get(attempt, each))
+                        .toList());
     }
 
     /** Describes the proposals that wait for the end of an earlier request. */
     static List<Object> queuedProposals(ReplicaContext context) {
-        return ((List<?>) get(context.proposer(), "waiting")).stream().map(each -> get(each, "proposal")).toList();
+        return ((List<?>) get(context.proposer(), "waiting")).stream().map(each -> get(each, "proposal"))
+                .toList();
     }
 
     /** Makes it seem that all followers but some have just been caught up. */

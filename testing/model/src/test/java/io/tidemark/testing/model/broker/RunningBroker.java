@@ -40,8 +40,9 @@ final class RunningBroker {
 
     private ModelledProcess start() {
         disk.restart();
-        return new ModelledProcess(config, clock, SimulatedReplicas.store(config.nodeId(), disk, clock, random,
-                new FailingFaultHandler(), 2, LogConfig.DEFAULT, List.of(DATA)));
+        return new ModelledProcess(config, clock,
+                SimulatedReplicas.store(config.nodeId(), disk, clock, random,
+                        new FailingFaultHandler(), 2, LogConfig.DEFAULT, List.of(DATA)));
     }
 
     BrokerOutput handle(BrokerInput input) {
@@ -63,7 +64,8 @@ final class RunningBroker {
         disk.syncEverything();
         try {
             if (process.log() instanceof PartitionLog log)
-                disk.truncateExternally(log.directory().resolve(SEGMENT), (long) keptRecords * StoredValue.BYTES);
+                disk.truncateExternally(log.directory().resolve(SEGMENT),
+                        (long) keptRecords * StoredValue.BYTES);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -26,7 +26,8 @@ public record StoredValue(char value, int leaderEpoch) {
     static List<StoredValue> decode(ByteBuffer batches) {
         List<StoredValue> values = new ArrayList<>();
         for (int at = 0; at < batches.limit(); at += BYTES)
-            values.add(new StoredValue((char) batches.get(at + VALUE_POSITION), batches.getInt(at + EPOCH_POSITION)));
+            values.add(new StoredValue((char) batches.get(at + VALUE_POSITION),
+                    batches.getInt(at + EPOCH_POSITION)));
         return List.copyOf(values);
     }
 

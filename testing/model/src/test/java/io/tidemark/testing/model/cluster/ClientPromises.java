@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param isLossPermitted whether more have, and no election can be sure to find the committed records
  * @param broken the first promise that was broken, as a sentence
  */
-record ClientPromises(List<StoredValue> committed, String failed, int toleratedFailures, boolean isLossPermitted,
+record ClientPromises(List<StoredValue> committed, String failed, int toleratedFailures,
+        boolean isLossPermitted,
         @Nullable String broken) {
     ClientPromises(int toleratedFailures) {
         this(List.of(), "", toleratedFailures, false, null);
@@ -30,13 +31,15 @@ record ClientPromises(List<StoredValue> committed, String failed, int toleratedF
             return this;
         List<StoredValue> read = broker.log().subList(0, readable);
         return common == committed.size() ? withCommitted(List.copyOf(read))
-                : breaking("Consumers have read %s, and now read %s from broker %d.".formatted(committed, read,
-                        broker.id()));
+                : breaking(
+                        "Consumers have read %s, and now read %s from broker %d.".formatted(committed, read,
+                                broker.id()));
     }
 
     ClientPromises after(WriteAnswer answer) {
         if (answer.error() != Errors.NONE)
-            return new ClientPromises(committed, failed + answer.value(), toleratedFailures, isLossPermitted, broken);
+            return new ClientPromises(committed, failed + answer.value(), toleratedFailures, isLossPermitted,
+                    broken);
         boolean isCommitted = answer.offset() < committed.size()
                 && committed.get((int) answer.offset()).value() == answer.value();
         return isCommitted || isLossPermitted ? this

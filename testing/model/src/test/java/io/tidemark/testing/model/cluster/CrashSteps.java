@@ -50,7 +50,8 @@ record CrashSteps(SearchScope scope, ModelState state, PossibleSteps steps) {
                         losePower(next, 1, first);
                         losePower(next, 2, second);
                         losePower(next, 3, third);
-                    }, "All brokers lose power, and keep %d, %d and %d of their records.", first, second, third);
+                    }, "All brokers lose power, and keep %d, %d and %d of their records.", first, second,
+                            third);
             }
         }
     }
@@ -75,7 +76,8 @@ record CrashSteps(SearchScope scope, ModelState state, PossibleSteps steps) {
      */
     private static void restart(NextState next, int id, BrokerInput crash) {
         ModelNode before = next.node(id);
-        if (before.view().proposal() instanceof AlterPartitionRequestData request && before.decision() == null)
+        if (before.view().proposal() instanceof AlterPartitionRequestData request
+                && before.decision() == null)
             next.addLate(new LateProposal(request));
         next.deliver(id, crash);
         ImageArrives early = new ImageArrives(next.metadata().seenBy(id));

@@ -28,7 +28,8 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
         if (position == null)
             return;
         int leader = position.leader();
-        steps.progress(next -> copy(next, position, ONE_RECORD), "Broker %d fetches from broker %d.", id, leader);
+        steps.progress(next -> copy(next, position, ONE_RECORD), "Broker %d fetches from broker %d.", id,
+                leader);
         if (state.view(leader).log().size() > position.fetchOffset() + 1)
             steps.choice(next -> copy(next, position, Integer.MAX_VALUE),
                     "Broker %d fetches all that it lacks from broker %d.", id, leader);
@@ -50,8 +51,10 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
     private FetchAnswer ask(NextState next, FetchPosition position, PartitionFetch fetch) {
         Map<Integer, KnownPosition> known = state.view(position.leader()).replica().followers();
         boolean isNew = known == null
-                || !new KnownPosition(state.view(id).process().epoch(), position.fetchOffset()).equals(known.get(id));
-        return Objects.requireNonNull(next.deliver(position.leader(), new FetchArrives(fetch, isNew)).fetched());
+                || !new KnownPosition(state.view(id).process().epoch(), position.fetchOffset())
+                        .equals(known.get(id));
+        return Objects
+                .requireNonNull(next.deliver(position.leader(), new FetchArrives(fetch, isNew)).fetched());
     }
 
     /** The leader sends on from the end of what is in flight, whether or not the follower will accept that. */
@@ -59,7 +62,8 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
         long sendOffset = position.fetchOffset();
         for (ResponseInFlight each : state.node(id).responses()) {
             if (each.position().leaderEpoch() == position.leaderEpoch())
-                sendOffset = Math.max(sendOffset, each.position().fetchOffset() + each.answer().recordCount());
+                sendOffset = Math.max(sendOffset,
+                        each.position().fetchOffset() + each.answer().recordCount());
         }
         FetchAnswer answer = ask(next, position, fetchOf(position, ONE_RECORD).withSendOffset(sendOffset));
         if (answer.error() != Errors.NONE || (answer.recordCount() == 0 && answer.diverging() == null))
@@ -68,7 +72,8 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
                 : new FetchPosition(position.leader(), position.leaderEpoch(), sendOffset,
                         position.lastFetchedEpoch(), position.logStartOffset());
         next.change(id,
-                node -> node.withResponses(NextState.plus(node.responses(), new ResponseInFlight(readAt, answer))));
+                node -> node.withResponses(
+                        NextState.plus(node.responses(), new ResponseInFlight(readAt, answer))));
     }
 
     private void receive(NextState next) {
@@ -79,7 +84,8 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
 
     private PartitionFetch fetchOf(FetchPosition position, int maxBytes) {
         BrokerView follower = state.view(id);
-        return new PartitionFetch(new FetchReader.Follower(id, follower.process().epoch(), position.logStartOffset()),
+        return new PartitionFetch(
+                new FetchReader.Follower(id, follower.process().epoch(), position.logStartOffset()),
                 position.fetchOffset(), position.leaderEpoch(), position.lastFetchedEpoch(), maxBytes);
     }
 }

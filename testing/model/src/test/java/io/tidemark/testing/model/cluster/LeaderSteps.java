@@ -30,7 +30,8 @@ record LeaderSteps(SearchScope scope, ModelState state, PossibleSteps steps, int
         if (broker.proposal() instanceof AlterPartitionRequestData request)
             addProposal(request);
         if (broker.question() instanceof DoubtQuestion question)
-            steps.progress(next -> ask(next, question), "Broker %d asks broker %d about its writes in doubt.", id,
+            steps.progress(next -> ask(next, question), "Broker %d asks broker %d about its writes in doubt.",
+                    id,
                     question.successor());
     }
 
@@ -83,7 +84,8 @@ record LeaderSteps(SearchScope scope, ModelState state, PossibleSteps steps, int
     }
 
     private void ask(NextState next, DoubtQuestion question) {
-        FetchAnswer answer = next.deliver(question.successor(), new FetchArrives(question.fetch(), true)).fetched();
+        FetchAnswer answer = next.deliver(question.successor(), new FetchArrives(question.fetch(), true))
+                .fetched();
         next.deliver(id, new SuccessorAnswers(Objects.requireNonNull(answer)));
     }
 }

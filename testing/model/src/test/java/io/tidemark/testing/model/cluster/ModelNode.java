@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param images those that the controller has committed since the broker's own, oldest first
  * @param decision the controller's response to its proposal
  */
-record ModelNode(KnownBroker broker, List<MetadataSnapshot> images, @Nullable AlterPartitionResponseData decision,
+record ModelNode(KnownBroker broker, List<MetadataSnapshot> images,
+        @Nullable AlterPartitionResponseData decision,
         List<ResponseInFlight> responses) {
     /** @param position where the response was read */
     record ResponseInFlight(FetchPosition position, FetchAnswer answer) {}

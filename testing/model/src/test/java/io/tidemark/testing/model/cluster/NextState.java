@@ -105,7 +105,8 @@ final class NextState {
     /** Gives a broker one of the images that are on their way; it skips the earlier ones. */
     void applyImage(int id, int index) {
         deliver(id, new ImageArrives(node(id).images().get(index)));
-        change(id, node -> node.withImages(List.copyOf(node.images().subList(index + 1, node.images().size()))));
+        change(id,
+                node -> node.withImages(List.copyOf(node.images().subList(index + 1, node.images().size()))));
     }
 
     void applyAllImages() {
@@ -121,8 +122,10 @@ final class NextState {
             return false;
         Decided decided = controller.decide(new ControllerEvent.ProposalArrives(proposal));
         AlterPartitionResponseData response = Objects.requireNonNull(decided.response());
-        return decided.next().equals(controller) && OUTDATED.contains(Errors.forCode(response.topics().isEmpty()
-                ? response.errorCode() : response.topics().getFirst().partitions().getFirst().errorCode()));
+        return decided.next().equals(controller)
+                && OUTDATED.contains(Errors.forCode(response.topics().isEmpty()
+                        ? response.errorCode()
+                        : response.topics().getFirst().partitions().getFirst().errorCode()));
     }
 
     static <T> List<T> plus(List<T> list, T last) {

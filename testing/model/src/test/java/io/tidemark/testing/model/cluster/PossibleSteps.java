@@ -47,7 +47,8 @@ final class PossibleSteps {
             return;
         if (isFault)
             next.countFault();
-        found.add(new Transition<>(isFault ? next.build() : after, isProgress, () -> format.formatted(arguments)));
+        found.add(new Transition<>(isFault ? next.build() : after, isProgress,
+                () -> format.formatted(arguments)));
     }
 
     List<Transition<ModelState>> transitions() {

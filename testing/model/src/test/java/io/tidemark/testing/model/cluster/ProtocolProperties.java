@@ -17,7 +17,8 @@ final class ProtocolProperties {
         for (int id : SearchScope.BROKERS) {
             found = found != null ? found : electableHasAllCommitted(state, state.view(id));
             found = found != null ? found : fencedIsNotInSync(state.metadata(), id);
-            found = found != null ? found : logsAgree(state.view(id), state.view(id % SearchScope.BROKERS.size() + 1));
+            found = found != null ? found
+                    : logsAgree(state.view(id), state.view(id % SearchScope.BROKERS.size() + 1));
         }
         return found != null ? found : failedWritesAreNotCommitted(state);
     }
@@ -27,7 +28,8 @@ final class ProtocolProperties {
         PartitionImage partition = state.metadata().partition();
         List<StoredValue> committed = state.promises().committed();
         boolean isInSync = partition.isr().contains(broker.id());
-        if ((!isInSync && !partition.eligibleLeaderReplicas().contains(broker.id())) || broker.process().hasLostPower()
+        if ((!isInSync && !partition.eligibleLeaderReplicas().contains(broker.id()))
+                || broker.process().hasLostPower()
                 || ClientPromises.commonLength(broker.log(), committed) == committed.size())
             return null;
         return "Broker %d is in the %s with the log %s, but %s is committed.".formatted(broker.id(),
@@ -56,7 +58,8 @@ final class ProtocolProperties {
             return null;
         for (StoredValue each : state.promises().committed()) {
             if (state.promises().failed().indexOf(each.value()) >= 0)
-                return "The write of %c has failed, but is committed: its retry is a duplicate.".formatted(each.value());
+                return "The write of %c has failed, but is committed: its retry is a duplicate."
+                        .formatted(each.value());
         }
         return null;
     }
@@ -64,7 +67,8 @@ final class ProtocolProperties {
     /** Returns whether all replicas are in sync with a leader that has committed its log and answered all writes. */
     static boolean isSettled(ModelState state) {
         PartitionImage partition = state.metadata().partition();
-        if (!partition.hasLeader() || partition.isReassigning() || partition.isr().size() < partition.replicas().size())
+        if (!partition.hasLeader() || partition.isReassigning()
+                || partition.isr().size() < partition.replicas().size())
             return false;
         BrokerView leader = state.view(partition.leader());
         return leader.isLeader() && leader.proposal() == null && state.nodes().stream().allMatch(node -> {

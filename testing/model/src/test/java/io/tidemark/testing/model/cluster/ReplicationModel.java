@@ -25,7 +25,8 @@ public final class ReplicationModel implements StateSpace<ModelState> {
                 scope.topicConfig());
         MetadataSnapshot metadata = controller.metadata();
         int toleratedFailures = Math.min(metadata.minInsync(), scope.replicas().size()) - 1;
-        initial = new ModelState(controller, brokers.stream().map(each -> started(each.initial(), metadata)).toList(),
+        initial = new ModelState(controller,
+                brokers.stream().map(each -> started(each.initial(), metadata)).toList(),
                 List.of(), new ClientPromises(toleratedFailures), 0, 0);
     }
 

@@ -15,17 +15,20 @@ import java.util.Set;
  * @param hasOldImages whether an image may take any time to reach a broker; otherwise it arrives at once
  */
 public record SearchScope(int records, List<Set<Disturbance>> faults, List<Integer> replicas,
-        List<List<Integer>> targets, Map<String, String> topicConfig, int acks, int responsesInFlight, boolean hasOldImages) {
+        List<List<Integer>> targets, Map<String, String> topicConfig, int acks, int responsesInFlight,
+        boolean hasOldImages) {
     static final List<Integer> BROKERS = List.of(1, 2, 3);
 
     /** Returns a scope with three replicas, {@code min.insync.replicas=2} and {@code acks=all}. */
     public static SearchScope of(int records) {
-        return new SearchScope(records, List.of(), BROKERS, List.of(), Map.of("min.insync.replicas", "2"), -1, 0, true);
+        return new SearchScope(records, List.of(), BROKERS, List.of(), Map.of("min.insync.replicas", "2"), -1,
+                0, true);
     }
 
     /** Adds a fault, which may be any of these. */
     public SearchScope then(Disturbance... kinds) {
-        return new SearchScope(records, NextState.plus(faults, Set.of(kinds)), replicas, targets, topicConfig, acks,
+        return new SearchScope(records, NextState.plus(faults, Set.of(kinds)), replicas, targets, topicConfig,
+                acks,
                 responsesInFlight, hasOldImages);
     }
 
@@ -41,7 +44,8 @@ public record SearchScope(int records, List<Set<Disturbance>> faults, List<Integ
     public SearchScope with(String key, String value) {
         Map<String, String> config = new HashMap<>(topicConfig);
         config.put(key, value);
-        return new SearchScope(records, faults, replicas, targets, config, acks, responsesInFlight, hasOldImages);
+        return new SearchScope(records, faults, replicas, targets, config, acks, responsesInFlight,
+                hasOldImages);
     }
 
     public SearchScope withAcks(int ofProducers) {
@@ -54,12 +58,14 @@ public record SearchScope(int records, List<Set<Disturbance>> faults, List<Integ
     }
 
     public SearchScope withReplicas(List<Integer> first, List<List<Integer>> later) {
-        return new SearchScope(records, faults, first, later, topicConfig, acks, responsesInFlight, hasOldImages);
+        return new SearchScope(records, faults, first, later, topicConfig, acks, responsesInFlight,
+                hasOldImages);
     }
 
     /** Leaves room for more records or faults. */
     public SearchScope withoutOldImages() {
-        return new SearchScope(records, faults, replicas, targets, topicConfig, acks, responsesInFlight, false);
+        return new SearchScope(records, faults, replicas, targets, topicConfig, acks, responsesInFlight,
+                false);
     }
 
     boolean flushesEveryRecord() {

@@ -24,7 +24,9 @@ record SessionSteps(ModelState state, PossibleSteps steps, int id) {
         for (int i = 0; i < images.size(); i++) {
             int index = i;
             steps.progress(next -> next.applyImage(id, index),
-                    i == 0 ? "Broker %d applies the next image." : "Broker %d applies the next %d images at once.", id,
+                    i == 0 ? "Broker %d applies the next image."
+                            : "Broker %d applies the next %d images at once.",
+                    id,
                     i + 1);
         }
         addHeartbeats(broker, state.metadata().broker(id));
@@ -41,7 +43,8 @@ record SessionSteps(ModelState state, PossibleSteps steps, int id) {
         if (image == null || image.broker(id).epoch() != registered.epoch())
             return;
         if (registered.isFenced() && !registered.isInControlledShutdown())
-            steps.progress(next -> next.decide(new SessionBegins(id)), "The controller unfences broker %d.", id);
+            steps.progress(next -> next.decide(new SessionBegins(id)), "The controller unfences broker %d.",
+                    id);
         if (broker.report().getEndsCount() > 0
                 && broker.report().getEnds(0).getLeaderEpoch() == state.metadata().partition().leaderEpoch())
             steps.progress(next -> next.decide(new LogEndArrives(id, broker.report())),

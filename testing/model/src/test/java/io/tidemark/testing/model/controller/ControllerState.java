@@ -16,7 +16,8 @@ public final class ControllerState {
     private final Map<Integer, LogEndReport> reports;
     private final Map<ControllerEvent, Decided> decisions = new HashMap<>();
 
-    ControllerState(ModelledController controller, MetadataSnapshot metadata, Map<Integer, LogEndReport> reports) {
+    ControllerState(ModelledController controller, MetadataSnapshot metadata,
+            Map<Integer, LogEndReport> reports) {
         this.controller = controller;
         this.metadata = metadata;
         this.reports = reports;

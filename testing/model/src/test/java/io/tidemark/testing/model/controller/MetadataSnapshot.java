@@ -29,7 +29,8 @@ public final class MetadataSnapshot {
         this.image = image;
         partition = Objects.requireNonNull(image.topics().partition(PARTITION.topicId(), 0));
         minInsync = Integer.parseInt(Objects
-                .requireNonNull(image.configs().of(ConfigResource.topic(PARTITION.topic())).value(MIN_INSYNC)));
+                .requireNonNull(
+                        image.configs().of(ConfigResource.topic(PARTITION.topic())).value(MIN_INSYNC)));
     }
 
     public ClusterImage image() {
@@ -63,7 +64,8 @@ public final class MetadataSnapshot {
     }
 
     private List<Object> contentFor(int follower) {
-        boolean mustReport = partition.isr().isEmpty() && !partition.eligibleLeaderReplicas().contains(follower);
+        boolean mustReport = partition.isr().isEmpty()
+                && !partition.eligibleLeaderReplicas().contains(follower);
         return List.of(follower, broker(follower).epoch(), partition.leader(), partition.leaderEpoch(),
                 partition.replicas().contains(follower), mustReport, minInsync);
     }

@@ -20,7 +20,8 @@ public final class ModelledController {
     private final Map<List<Object>, ControllerState> states = new HashMap<>();
 
     /** Returns the state in which all brokers are unfenced, and all replicas of a new partition are in sync. */
-    public ControllerState initial(List<Integer> brokers, List<Integer> replicas, Map<String, String> topicConfig) {
+    public ControllerState initial(List<Integer> brokers, List<Integer> replicas,
+            Map<String, String> topicConfig) {
         List<MetadataRecord> records = new ArrayList<>();
         for (int id : brokers)
             records.addAll(List.of(Events.registered(id, id), Events.unfenced(id, id)));
@@ -51,6 +52,7 @@ public final class ModelledController {
     }
 
     private ControllerState stateOf(MetadataSnapshot metadata, Map<Integer, LogEndReport> reports) {
-        return states.computeIfAbsent(List.of(metadata, reports), _ -> new ControllerState(this, metadata, reports));
+        return states.computeIfAbsent(List.of(metadata, reports),
+                _ -> new ControllerState(this, metadata, reports));
     }
 }

@@ -63,7 +63,8 @@ final class ProductDecision {
 
     ProductDecision(MetadataSnapshot metadata, Map<Integer, LogEndReport> reports) {
         this.metadata = metadata;
-        logEnds = new LogEndReports(scheduler.shard("controller"), scheduler.clock(), metadata::image, () -> {});
+        logEnds = new LogEndReports(scheduler.shard("controller"), scheduler.clock(), metadata::image,
+                () -> {});
         reports.forEach((broker, report) -> logEnds.onHeartbeat(metadata.broker(broker), report));
     }
 
@@ -78,8 +79,9 @@ final class ProductDecision {
 
     void take(ControllerEvent event) {
         switch (event) {
-            case BrokerRegisters(int id, long previousEpoch) -> sweep(new RegisterBrokerSweep(metadata.image(),
-                    Events.registration(id, 1).build(), previousEpoch == epochOf(id)));
+            case BrokerRegisters(int id, long previousEpoch) ->
+                sweep(new RegisterBrokerSweep(metadata.image(),
+                        Events.registration(id, 1).build(), previousEpoch == epochOf(id)));
             case SessionExpires(int id) -> sweep(new FenceBrokerSweep(id, epochOf(id)));
             case SessionBegins(int id) -> sweep(new UnfenceSweep(id, epochOf(id)));
             case ShutdownBegins(int id) -> sweep(new ControlledShutdownSweep(id, epochOf(id)));
@@ -91,7 +93,8 @@ final class ProductDecision {
             }
             case ProposalArrives(var request) -> response = decide(new AlterPartition(), request);
             case MinInsyncChanges(int value) -> decide(new IncrementalAlterConfigs(), minInsync(value));
-            case ReplicasChange(var replicas) -> decide(new AlterPartitionReassignments(), reassignment(replicas));
+            case ReplicasChange(var replicas) ->
+                decide(new AlterPartitionReassignments(), reassignment(replicas));
             case PreferredElection _ ->
                 decide(new ElectLeaders(), new ElectLeadersRequestData().setTopicPartitions(null));
         }
@@ -119,7 +122,8 @@ final class ProductDecision {
     }
 
     private static IncrementalAlterConfigsRequestData minInsync(int value) {
-        AlterConfigsResource topic = new AlterConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id())
+        AlterConfigsResource topic = new AlterConfigsResource()
+                .setResourceType(ConfigResource.Type.TOPIC.id())
                 .setResourceName(PARTITION.topic());
         topic.configs().add(new AlterableConfig().setName(MetadataSnapshot.MIN_INSYNC).setValue("" + value));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
@@ -129,6 +133,7 @@ final class ProductDecision {
 
     private static AlterPartitionReassignmentsRequestData reassignment(@Nullable List<Integer> replicas) {
         return new AlterPartitionReassignmentsRequestData().setTopics(List.of(new ReassignableTopic()
-                .setName(PARTITION.topic()).setPartitions(List.of(new ReassignablePartition().setReplicas(replicas)))));
+                .setName(PARTITION.topic())
+                .setPartitions(List.of(new ReassignablePartition().setReplicas(replicas)))));
     }
 }

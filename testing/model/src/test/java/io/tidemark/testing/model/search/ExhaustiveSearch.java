@@ -71,7 +71,8 @@ public final class ExhaustiveSearch<S> {
         if (known != null)
             return known;
         if (states.size() == maxStates)
-            throw new IllegalStateException("The search is incomplete: there are more than " + maxStates + " states.");
+            throw new IllegalStateException(
+                    "The search is incomplete: there are more than " + maxStates + " states.");
         states.add(state);
         parents.add(parent);
         return states.size() - 1;

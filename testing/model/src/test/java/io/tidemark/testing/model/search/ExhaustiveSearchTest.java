@@ -61,7 +61,8 @@ class ExhaustiveSearchTest {
 
     @Test
     void searchThatTheLimitCutsShortFails() {
-        assertThatIllegalStateException().isThrownBy(() -> ExhaustiveSearch.of(new DoublingCounter(NONE, NONE), 100))
+        assertThatIllegalStateException()
+                .isThrownBy(() -> ExhaustiveSearch.of(new DoublingCounter(NONE, NONE), 100))
                 .withMessageContaining("incomplete");
     }
 

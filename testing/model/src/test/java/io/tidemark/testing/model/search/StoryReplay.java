@@ -26,7 +26,8 @@ public final class StoryReplay {
             if (violation != null)
                 return Counterexample.of(space, path, violation);
         }
-        return canSettle(space, path.getLast()) ? null : Counterexample.of(space, path, ExhaustiveSearch.STUCK);
+        return canSettle(space, path.getLast()) ? null
+                : Counterexample.of(space, path, ExhaustiveSearch.STUCK);
     }
 
     private static <S> boolean canSettle(StateSpace<S> space, S from) {

@@ -22,7 +22,8 @@ record ForkSurvey(String history, String newHistory, String secondWriter) {
     static final long NEWS_MS = 7 * 86_400_000L;
 
     /** Reads the store. */
-    static ForkSurvey of(PointCatalog catalog, Supplier<BackupChanged> state) throws IOException {
+    static ForkSurvey of(PointCatalog catalog, Supplier<BackupChanged> state, long recoveryId)
+            throws IOException {
         if (!state.get().hasNewest())
             return NONE;
         PointName newest = PointName.of(state.get().getNewest());
@@ -31,7 +32,9 @@ record ForkSurvey(String history, String newHistory, String secondWriter) {
         String newHistory = forks.originOf(newest.history())
                 .filter(each -> each.hasParent() && nowMs - each.timeMs() < NEWS_MS).map(ForkSurvey::ofOrigin)
                 .orElse("");
-        Optional<String> secondWriter = foreignSuccessor(catalog, newest, state);
+        boolean isRecovered = forks.isRecoveredSince(newest.history(), recoveryId);
+        Optional<String> secondWriter = unknownSuccessor(catalog, newest, state)
+                .map(each -> isRecovered ? ofPointBeyondRecovery(each) : ofForeignPoint(each));
         List<HistoryFork> branches = forks.branchesOf(newest.history());
         return new ForkSurvey(newest.history(), newHistory,
                 secondWriter.or(() -> branches.stream()
@@ -41,14 +44,25 @@ record ForkSurvey(String history, String newHistory, String secondWriter) {
     }
 
     /** Reads the metadata last, which has each attempt of this cluster before the store has its point. */
-    private static Optional<String> foreignSuccessor(PointCatalog catalog, PointName newest,
+    private static Optional<PointName> unknownSuccessor(PointCatalog catalog, PointName newest,
             Supplier<BackupChanged> state) throws IOException {
         return catalog.findIntact(newest.next()).filter(point -> {
             BackupChanged now = state.get();
             return PointName.of(now.getNewest()).equals(newest) && !PointSuccession.isAttemptOf(point, now);
-        }).map(point -> "A second writer, such as a copy of this cluster or its original, has written the point "
-                + PointName.of(point)
-                + ". This cluster does not use it, and begins a new history with its next point.");
+        }).map(PointName::of);
+    }
+
+    private static String ofForeignPoint(PointName point) {
+        return "A second writer, such as a copy of this cluster or its original, has written the point "
+                + point
+                + ". This cluster does not use it, and begins a new history with its next point.";
+    }
+
+    /** Recovered metadata may lack the cluster's last points, so such a point proves no second writer. */
+    private static String ofPointBeyondRecovery(PointName point) {
+        return "The point " + point + " is later than the metadata from which the quorum was recovered. "
+                + "It is this cluster's own, unless the former cluster or a copy has gone on writing; "
+                + "restore it with --point. The next point begins a new history.";
     }
 
     static String ofOrigin(HistoryFork fork) {

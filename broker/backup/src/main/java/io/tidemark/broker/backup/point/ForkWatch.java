@@ -1,6 +1,7 @@
 package io.tidemark.broker.backup.point;
 
 import io.tidemark.broker.backup.job.BackupContext;
+import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.BackupStatus;
 import java.io.IOException;
@@ -30,7 +31,8 @@ public final class ForkWatch {
     public BackupResponse after(BackupResponse result) {
         notBeforeMs = context.clock().monotonicMs() + INTERVAL_MS;
         try {
-            ForkSurvey survey = ForkSurvey.of(context.catalog(), () -> context.image().backup());
+            ForkSurvey survey = ForkSurvey.of(context.catalog(), () -> context.image().backup(),
+                    QuorumRecovery.id(context.image()));
             if (!survey.secondWriter().isEmpty() && !survey.secondWriter().equals(last.secondWriter()))
                 LOG.warn("{}", survey.secondWriter());
             last = survey;

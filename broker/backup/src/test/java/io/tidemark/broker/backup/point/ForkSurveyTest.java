@@ -15,13 +15,14 @@ class ForkSurveyTest {
 
     private final ModelledBackup backup = new ModelledBackup(1);
     private final BackupChanged.Builder state = BackupChanged.newBuilder();
+    private long recoveryId;
 
     ForkSurveyTest() throws IOException {
         state.setNewest(PointSuccession.identityOf(backup.point()));
     }
 
     private ForkSurvey surveyAt(long nowMs) throws IOException {
-        return ForkSurvey.of(new PointCatalog(backup.store, () -> nowMs), state::build);
+        return ForkSurvey.of(new PointCatalog(backup.store, () -> nowMs), state::build, recoveryId);
     }
 
     @Test
@@ -31,6 +32,15 @@ class ForkSurveyTest {
 
         state.addAttempts(next.toBuilder().clearTimeMs());
         assertThat(surveyAt(0).secondWriter()).isEmpty();
+    }
+
+    @Test
+    void aSuccessorThatRecoveredMetadataLacksMayBeTheClustersOwn() throws IOException {
+        backup.point();
+        recoveryId = 7;
+
+        assertThat(surveyAt(0).secondWriter()).contains(ModelledBackup.HISTORY + "-2", "recovered", "--point")
+                .doesNotContain("second writer");
     }
 
     @Test

@@ -57,13 +57,14 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
         if (choice.isCluster())
             requireEmpty(image, point);
         SavedRanges ranges = new SavedRanges(blocks, point);
+        long digest = digestOf(saved);
         List<PlannedTopic> topics = new ArrayList<>();
         for (SavedTopic each : saved) {
             List<SavedRange> partitions = ranges.of(each, arguments.getSkipDamaged());
             MirroredTopicChanged.Builder state = state(point, each, partitions)
                     .setRestoredAlone(!choice.isCluster());
             if (arguments.hasUntilMs())
-                state.setRestoredUntilMs(arguments.getUntilMs());
+                state.setRestoredUntilMs(arguments.getUntilMs()).setRestoredTopicsDigest(digest);
             RestoreTarget target = target(each, choice, arguments, image).setState(state).build();
             topics.add(
                     new PlannedTopic(target, each.getName(), each.getDefaultsMap(), partitions,
@@ -71,6 +72,12 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
         }
         return new RestorePlan(point, topics, topics.stream().flatMap(RestorePlan::lostLogs).toList(),
                 ranges.cause());
+    }
+
+    /** Topic ids are random, so their sum tells two sets apart. */
+    private static long digestOf(List<SavedTopic> topics) {
+        return topics.stream().mapToLong(each -> Uuid.fromString(each.getId()).getLeastSignificantBits())
+                .sum();
     }
 
     private static List<SavedTopic> topicsOf(BlockReader blocks, RestorePoint point) throws IOException {
@@ -130,6 +137,10 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
                 || !state.getRestoredTopicId().equals(target.getState().getRestoredTopicId())
                 || state.getRestoredUntilMs() != target.getState().getRestoredUntilMs())
             throw conflict(existing, image, "Choose another name with --as, or delete it first.");
+        if (state.getRestoredTopicsDigest() != target.getState().getRestoredTopicsDigest())
+            throw new IOException("The topic " + existing.name()
+                    + " comes from a restore of another set of topics up to that time, so transactions could be split. "
+                    + "Repeat that restore with its --topic or --topics, choose another name with --as, or delete the topic.");
         return !image.mirrors().isBeingRestored(existing.id());
     }
 

@@ -130,7 +130,9 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
         MirroredTopicChanged state = batch.image().mirrors().topic(topic.id());
         return state != null && state.getRestorePoint().equals(target.getState().getRestorePoint())
                 && state.getRestoredTopicId().equals(target.getState().getRestoredTopicId())
-                && state.getRestoredUntilMs() == target.getState().getRestoredUntilMs() ? state : null;
+                && state.getRestoredUntilMs() == target.getState().getRestoredUntilMs()
+                && state.getRestoredTopicsDigest() == target.getState().getRestoredTopicsDigest() ? state
+                        : null;
     }
 
     private static Optional<Refusal> refused(RestoreTarget target, String why) {

@@ -132,6 +132,15 @@ class ChangeBackupTest {
     }
 
     @Test
+    void aRestoreOfOtherTopicsUpToTheSameTimeDoesNotContinueATopic() {
+        target.getStateBuilder().setRestoredUntilMs(5).setRestoredTopicsDigest(1);
+        create();
+        target.getStateBuilder().setRestoredTopicsDigest(2);
+
+        assertThat(create()).contains("exists already");
+    }
+
+    @Test
     void aRestoreUpToAnotherTimeDoesNotContinueATopicAndGapsAreRemembered() {
         create();
         target.getStateBuilder().setRestoredUntilMs(5);

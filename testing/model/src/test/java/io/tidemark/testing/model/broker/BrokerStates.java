@@ -14,7 +14,7 @@ import java.util.SequencedMap;
  * view, the broker gets one more input whose reaction is known, and must repeat that reaction.
  */
 public final class BrokerStates {
-    private static final int MAX_IDLE = 1_000;
+    private static final int MAX_IDLE = 100;
 
     private final int id;
     private final Map<BrokerView, KnownBroker> known = new HashMap<>();

@@ -20,7 +20,7 @@ public record SearchScope(int records, List<Set<Disturbance>> faults, List<Integ
     static final List<Integer> BROKERS = List.of(1, 2, 3);
 
     /** Returns a scope with three replicas, {@code min.insync.replicas=2} and {@code acks=all}. */
-    public static SearchScope of(int records) {
+    public static SearchScope ofRecords(int records) {
         return new SearchScope(records, List.of(), BROKERS, List.of(), Map.of("min.insync.replicas", "2"), -1,
                 0, true);
     }

@@ -44,7 +44,8 @@ enum ProtocolBug {
 
     KIP_101_TRUNCATES_TO_HIGH_WATERMARK(ofRecords(2).then(FENCING),
             "a follower truncates by its high watermark and not by epochs"),
-    KIP_279_UNKNOWN_EPOCH_ACCEPTED(ofRecords(2).then(FENCING).then(FENCING), "replication.partition.PartitionReads",
+    KIP_279_UNKNOWN_EPOCH_ACCEPTED(ofRecords(2).then(FENCING).then(FENCING),
+            "replication.partition.PartitionReads",
             Map.of("end.leaderEpoch() >= fetch.lastFetchedEpoch() && ", "")),
     KIP_841_FENCED_BROKER_JOINS(ofRecords(0).then(LAG).then(FENCING), "controller.decision.DecisionContext",
             Map.of(" && broker.canLead()", "", " && !broker.isFenced()", "")),
@@ -59,7 +60,8 @@ enum ProtocolBug {
 
     // Further rules of this product.
 
-    BOOT_ID_UNCHECKED(ofRecords(1).withMinInsync(3).then(POWER_FAILURE), "replication.directory.BrokerEpochMarker",
+    BOOT_ID_UNCHECKED(ofRecords(1).withMinInsync(3).then(POWER_FAILURE),
+            "replication.directory.BrokerEpochMarker",
             Map.of(" || !text.endsWith(\" \" + bootId)", "",
                     "if (text.contains(MOUNT) && !isSameMount(text, disk, logDirectory))", "if (false)")),
     PROPOSED_MEMBER_NOT_AWAITED(ofRecords(1).then(LAG), "replication.isr.HighWatermark",
@@ -72,8 +74,10 @@ enum ProtocolBug {
             Map.of("records.add(record);", "change.record().ifPresent(records::add);")),
     DOUBT_IGNORES_EPOCH_END(ofRecords(2).then(FENCING), "broker.api.records.InDoubtWrites",
             Map.of("&& log.divergingEpoch().endOffset() > success.lastOffset()", "")),
-    REASSIGNMENT_ENDS_EARLY(ofRecords(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT)
-            .then(POWER_FAILURE), "controller.decision.partition.PartitionRules",
+    REASSIGNMENT_ENDS_EARLY(
+            ofRecords(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT)
+                    .then(POWER_FAILURE),
+            "controller.decision.partition.PartitionRules",
             Map.of("staying.containsAll(planned.adding())", "true",
                     "staying.size() >= config.minInsyncReplicas(target.size())", "true")),
     REMOVAL_KEEPS_LEADER_EPOCH(
@@ -90,7 +94,8 @@ enum ProtocolBug {
     NEW_ISR_WITH_OLD_MINIMUM(ofRecords(1).withMinInsync(1).then(LAG).then(MIN_INSYNC_CHANGE),
             "controller.decision.partition.IsrProposals",
             Map.of("if (!change.state().elr().isEmpty())", "if (false)")),
-    ACCEPTED_PROPOSAL_DROPPED(ofRecords(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT),
+    ACCEPTED_PROPOSAL_DROPPED(
+            ofRecords(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT),
             "replication.isr.IsrNegotiation",
             Map.of("retryUncertain(attempt); //", "retryLater(attempt); //")),
     OLD_ISR_WITH_NEW_MINIMUM(ofRecords(1).then(LAG).then(FENCING).then(MIN_INSYNC_CHANGE),

@@ -63,15 +63,18 @@ class ReplicationSearchTest {
             named("lag, then any fault", ofRecords(1).then(LAG).then(ANY)),
             named("another minimum or a late fetch, then any fault",
                     ofRecords(1).then(MIN_INSYNC_CHANGE, LATE_FETCH).then(ANY)),
-            named("a late proposal, then a fencing", ofRecords(1).then(LAG).then(LATE_PROPOSAL).then(FENCING)),
+            named("a late proposal, then a fencing",
+                    ofRecords(1).then(LAG).then(LATE_PROPOSAL).then(FENCING)),
             named("a reassignment, then a fault",
                     TWO_REPLICAS.then(REASSIGNMENT).then(POWER_FAILURE, FENCING, LAG, MIN_INSYNC_CHANGE,
                             LATE_PROPOSAL)),
             named("fewer replicas",
-                    ofRecords(1).withReplicas(List.of(1, 2, 3), List.of(List.of(2, 3), List.of(1, 2), List.of(3)))
+                    ofRecords(1)
+                            .withReplicas(List.of(1, 2, 3), List.of(List.of(2, 3), List.of(1, 2), List.of(3)))
                             .thenTwoOf(REASSIGNMENT)),
             named("more replicas",
-                    ofRecords(1).withReplicas(List.of(1), List.of(List.of(1, 2), List.of(2, 3), List.of(1, 2, 3)))
+                    ofRecords(1)
+                            .withReplicas(List.of(1), List.of(List.of(1, 2), List.of(2, 3), List.of(1, 2, 3)))
                             .thenTwoOf(REASSIGNMENT)),
             named("a blackout of three replicas", ofRecords(1).withoutOldImages().then(BLACKOUT)));
 

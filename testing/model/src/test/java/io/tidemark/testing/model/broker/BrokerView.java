@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that decides how a broker reacts. Two brokers with equal views count as being in the same state, which
- * {@link BrokerStates} keeps checking.
+ * {@link BrokerLearner} keeps checking.
  *
  * @param image the newest one that the process has; null before the first
  * @param proposal the request to the controller that has no outcome yet

@@ -14,14 +14,14 @@ public final class KnownBroker {
     /** How a state was first reached. */
     record FirstPath(KnownBroker from, BrokerInput input) {}
 
-    private final BrokerStates states;
+    private final BrokerLearner learner;
     private final BrokerView view;
     private final @Nullable FirstPath firstPath;
     private final Map<BrokerInput, Reaction> reactions = new HashMap<>(4);
 
     /** @param firstPath null for a new broker */
-    KnownBroker(BrokerStates states, BrokerView view, @Nullable FirstPath firstPath) {
-        this.states = states;
+    KnownBroker(BrokerLearner learner, BrokerView view, @Nullable FirstPath firstPath) {
+        this.learner = learner;
         this.view = view;
         this.firstPath = firstPath;
     }
@@ -33,7 +33,7 @@ public final class KnownBroker {
     public Reaction on(BrokerInput input) {
         Reaction known = reactions.get(input);
         if (known == null) {
-            known = states.learn(this, input);
+            known = learner.learn(this, input);
             reactions.put(input, known);
         }
         return known;

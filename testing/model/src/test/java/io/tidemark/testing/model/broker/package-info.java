@@ -3,7 +3,7 @@
  * {@code ProduceApi} and {@code ReplicaHost} down to the segment files of a simulated disk.
  *
  * <p>Such a broker cannot be copied, and is too slow to take part in each of millions of transitions. But a broker has
- * far fewer states than a cluster. So {@link io.tidemark.testing.model.broker.BrokerStates} learns them: it runs each
+ * far fewer states than a cluster. So {@link io.tidemark.testing.model.broker.BrokerLearner} learns them: it runs each
  * input in each state once, after repeating the inputs that first led there, and the search uses the stored reaction.
  */
 @NullMarked

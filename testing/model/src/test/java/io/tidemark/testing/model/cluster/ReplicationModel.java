@@ -2,7 +2,7 @@ package io.tidemark.testing.model.cluster;
 
 import io.tidemark.testing.model.broker.BrokerInput.EpochAssigned;
 import io.tidemark.testing.model.broker.BrokerInput.ImageArrives;
-import io.tidemark.testing.model.broker.BrokerStates;
+import io.tidemark.testing.model.broker.BrokerLearner;
 import io.tidemark.testing.model.broker.KnownBroker;
 import io.tidemark.testing.model.controller.ControllerState;
 import io.tidemark.testing.model.controller.MetadataSnapshot;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** All that can happen to a new partition within a scope. */
 public final class ReplicationModel implements StateSpace<ModelState> {
     private final SearchScope scope;
-    private final List<BrokerStates> brokers = SearchScope.BROKERS.stream().map(BrokerStates::new).toList();
+    private final List<BrokerLearner> brokers = SearchScope.BROKERS.stream().map(BrokerLearner::new).toList();
     private final ModelState initial;
 
     public ReplicationModel(SearchScope scope) {
@@ -73,6 +73,6 @@ public final class ReplicationModel implements StateSpace<ModelState> {
 
     /** Returns how many reactions of brokers the product has been run for. */
     public long reactions() {
-        return brokers.stream().mapToLong(BrokerStates::learned).sum();
+        return brokers.stream().mapToLong(BrokerLearner::learned).sum();
     }
 }

@@ -13,7 +13,7 @@ import java.util.SequencedMap;
  * <p>That is sound only if a {@link BrokerView} has all that matters. So whenever another history leads to a known
  * view, the broker gets one more input whose reaction is known, and must repeat that reaction.
  */
-public final class BrokerStates {
+public final class BrokerLearner {
     private static final int MAX_IDLE = 100;
 
     private final int id;
@@ -23,7 +23,7 @@ public final class BrokerStates {
     private final KnownBroker initial;
     private long learned;
 
-    public BrokerStates(int id) {
+    public BrokerLearner(int id) {
         this.id = id;
         initial = new KnownBroker(this, new RunningBroker(id).view(), null);
         known.put(initial.view(), initial);

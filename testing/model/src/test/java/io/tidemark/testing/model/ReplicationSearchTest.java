@@ -37,8 +37,7 @@ class ReplicationSearchTest {
     private static final int MAX_STATES = 12_000_000;
 
     private static final Disturbance[] ANY = {KILL, POWER_FAILURE, FENCING, SHUTDOWN, LAG, LATE_PROPOSAL,
-        LATE_FETCH,
-        MIN_INSYNC_CHANGE, PREFERRED_ELECTION};
+        LATE_FETCH, MIN_INSYNC_CHANGE, PREFERRED_ELECTION};
     private static final SearchScope TWO_REPLICAS = ofRecords(1).withReplicas(List.of(1, 2),
             List.of(List.of(2, 3), List.of(1, 3), List.of(1, 2, 3)));
 
@@ -88,7 +87,8 @@ class ReplicationSearchTest {
     void allPropertiesHoldInAllStates(SearchScope scope, TestInfo test) {
         ReplicationModel model = new ReplicationModel(scope);
         ExhaustiveSearch.Verdict verdict = ExhaustiveSearch.of(model, MAX_STATES);
-        if (verdict.counterexample() instanceof Counterexample found)
+        Counterexample found = verdict.counterexample();
+        if (found != null)
             fail(found.report());
         System.err.printf("%s: %,d states, %,d transitions, %,d reactions of brokers%n",
                 test.getDisplayName(),

@@ -106,17 +106,21 @@ show_progress() {
 
 # keep_reporting ACTIVITY: copies its input to stderr, and says "still ACTIVITY" whenever no line has come for a while.
 keep_reporting() {
-  local line status asked begun=$SECONDS
+  local line='' piece status asked begun=$SECONDS
   while :; do
-    asked=$SECONDS status=0 line=
-    IFS= read -r -t "$longest_silence" line || status=$?
+    asked=$SECONDS status=0 piece=
+    IFS= read -r -t "$longest_silence" piece || status=$?
+    line+=$piece
     if ((status == 0)); then
       printf '%s\n' "$line"
+      line=
       continue
     fi
-    [[ -z $line ]] || printf '%s\n' "$line"
     # Bash 3 has the same status for a timeout as for the end of the input.
-    ((status > 128 || SECONDS - asked >= longest_silence)) || return 0
+    if ((status <= 128 && SECONDS - asked < longest_silence)); then
+      [[ -z $line ]] || printf '%s\n' "$line"
+      return 0
+    fi
     echo "  still $1 ($((SECONDS - begun)) s)"
   done >&2
 }

@@ -18,7 +18,7 @@ class ScriptProgressTest {
                 echo 'sleep 2; exit 1' > bin/make-class-cache
                 chmod +x bin/make-class-cache
                 make_class_cache
-                run_maven() { sleep 2; echo '[ERROR] broken'; return 7; }
+                run_maven() { printf '[ERR'; sleep 2; echo 'OR] broken'; return 7; }
                 build_without_lint
                 """, SourceTree.ROOT.toString()).directory(directory.toFile()).start();
 

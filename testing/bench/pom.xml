@@ -16,6 +16,10 @@
       <artifactId>tidemark-cluster</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+    </dependency>
     <!-- testing/cluster calls these two, which the parent would limit to tests. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -2,7 +2,6 @@ package io.tidemark.testing.bench;
 
 import io.tidemark.testing.bench.against.BuildComparison;
 import io.tidemark.testing.bench.against.EarlierBuilds;
-import io.tidemark.testing.bench.against.HotPath;
 import io.tidemark.testing.bench.load.DisruptionTotals;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.DirectoryTree;
@@ -10,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Compares the CPU time of the hot paths with an earlier commit, and fails if one has become slower. The argument is a
@@ -40,7 +38,7 @@ final class AgainstBench {
         Path parent = BenchmarkRunner.directory(arguments);
         if (arguments.isEmpty())
             throw new IllegalArgumentException("name a commit, or the directory of a built distribution");
-        List<HotPath> paths = HotPath.named(arguments.subList(1, arguments.size()));
+        List<String> paths = BuildComparison.checked(arguments.subList(1, arguments.size()));
         Path earlier = new EarlierBuilds(Path.of(System.getProperty("tidemark.root", ".")))
                 .distribution(arguments.getFirst());
         Figures figures = BenchmarkRunner.machine();
@@ -48,10 +46,10 @@ final class AgainstBench {
         DisruptionTotals disruptions = DisruptionTotals.start();
         Path directory = Files.createTempDirectory(parent, "bench-");
         try {
-            List<HotPath> slower = new BuildComparison(ChosenServers.INSTALLATION, earlier, paths)
+            List<String> slower = new BuildComparison(ChosenServers.INSTALLATION, earlier, paths)
                     .measure(directory, figures);
             disruptions.put("total", figures);
-            figures.put("slower", slower.stream().map(HotPath::key).collect(Collectors.joining(" ")));
+            figures.put("slower", String.join(" ", slower));
             System.out.println(figures.json());
             return !slower.isEmpty();
         } finally {

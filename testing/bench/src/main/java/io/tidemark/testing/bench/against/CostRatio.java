@@ -1,27 +1,24 @@
 package io.tidemark.testing.bench.against;
 
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
-import java.util.List;
 
 /**
  * The cost of a path in one build relative to another, and its uncertainty. The calculation uses logarithms, so that
  * exchanging the builds gives the reciprocal ratio and the same noise.
  *
- * @param ratio the geometric mean of the rounds' ratios
+ * @param ratio the geometric mean of the starts' ratios
  * @param noise the fraction by which chance can explain either cost to exceed the other: 0.05 for 5 %
  */
 record CostRatio(double ratio, double noise) {
-    /** Smaller differences do not count however steady the rounds are: CPU time is counted in ticks of 10 ms. */
-    static final double MIN_NOISE = 0.03;
+    /** A smaller difference is no verdict, or one of seven equal paths would often be called slower by chance. */
+    static final double MIN_DIFFERENCE = 0.03;
 
     /** With more noise than this, the absence of a difference shows nothing. */
-    static final double MAX_NOISE = 0.25;
+    static final double MAX_NOISE = 0.1;
 
-    /** Student's t for a two-sided confidence of 99 %, by degrees of freedom from 1. */
-    private static final double[] T_99 = {63.66, 9.925, 5.841, 4.604, 4.032, 3.707, 3.499, 3.355, 3.250,
-        3.169,
-        3.106, 3.055, 3.012, 2.977, 2.947, 2.921, 2.898, 2.878, 2.861, 2.845};
+    /** Student's t for a two-sided confidence of 95 %, by degrees of freedom from 1. */
+    private static final double[] T_95 = {12.71, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262,
+        2.228};
 
     /** Whether the first build costs more or less than the second, beyond the noise. */
     enum Verdict {
@@ -29,38 +26,35 @@ record CostRatio(double ratio, double noise) {
     }
 
     /**
-     * Summarizes rounds. The noise is the half width of the mean's confidence interval. Rounds on the same processes
-     * are not independent, so it is at least the largest difference between the means of two starts.
-     *
-     * @param starts for each start of the clusters, the ratio of each round; at least two rounds in all
+     * Summarizes the ratios of at least two starts of the clusters. Slices on the same processes are not independent,
+     * since each JVM keeps the code that it happened to compile. So only starts count as samples.
      */
-    static CostRatio of(List<double[]> starts) {
-        double[] logs = starts.stream().flatMapToDouble(Arrays::stream).map(Math::log).toArray();
+    static CostRatio of(double... starts) {
+        double[] logs = Arrays.stream(starts).map(Math::log).toArray();
         if (logs.length < 2 || !Arrays.stream(logs).allMatch(Double::isFinite))
             throw new IllegalArgumentException(
-                    "expected at least two rounds, each long enough to use CPU time");
-        DoubleSummaryStatistics means = starts.stream()
-                .mapToDouble(start -> mean(Arrays.stream(start).map(Math::log).toArray()))
-                .summaryStatistics();
-        double uncertainty = Math.max(confidenceHalfWidth(logs), means.getMax() - means.getMin());
-        return new CostRatio(Math.exp(mean(logs)), Math.max(MIN_NOISE, Math.expm1(uncertainty)));
+                    "expected at least two starts, each long enough to use CPU time");
+        double mean = Arrays.stream(logs).average().orElseThrow();
+        int degrees = logs.length - 1;
+        double variance = Arrays.stream(logs).map(each -> (each - mean) * (each - mean)).sum() / degrees;
+        double halfWidth = T_95[Math.min(degrees, T_95.length) - 1] * Math.sqrt(variance / logs.length);
+        return new CostRatio(Math.exp(mean), Math.expm1(halfWidth));
     }
 
-    private static double confidenceHalfWidth(double[] values) {
-        double mean = mean(values);
-        int degrees = values.length - 1;
-        double variance = Arrays.stream(values).map(value -> (value - mean) * (value - mean)).sum() / degrees;
-        return T_99[Math.min(degrees, T_99.length) - 1] * Math.sqrt(variance / values.length);
+    /** The lower end of the 95 % confidence interval. */
+    double low() {
+        return ratio / (1 + noise);
     }
 
-    private static double mean(double[] values) {
-        return Arrays.stream(values).average().orElseThrow();
+    double high() {
+        return ratio * (1 + noise);
     }
 
     Verdict verdict() {
-        if (ratio > 1 + noise)
+        double threshold = 1 + Math.max(noise, MIN_DIFFERENCE);
+        if (ratio > threshold)
             return Verdict.SLOWER;
-        if (1 / ratio > 1 + noise)
+        if (1 / ratio > threshold)
             return Verdict.FASTER;
         return noise > MAX_NOISE ? Verdict.INCONCLUSIVE : Verdict.WITHIN_NOISE;
     }

@@ -3,14 +3,10 @@ package io.tidemark.testing.bench.against;
 import io.tidemark.testing.bench.load.LoadReport;
 import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.bench.load.ProduceLoad;
-import io.tidemark.testing.cluster.ServerCluster;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Stream;
 
-/** A load whose cost must not grow from one build to the next. */
-public enum HotPath {
+/** A load on warm nodes whose cost must not grow from one build to the next. */
+enum HotPath {
     /** Records of 1 KiB in batches of 128 KiB: the cost of a byte. */
     LARGE_BATCHES,
 
@@ -29,46 +25,35 @@ public enum HotPath {
     /** Groups that commit the offsets of six partitions. */
     OFFSET_COMMITS;
 
-    private static final int PARTITIONS = 6;
+    static final int PARTITIONS = Integer.getInteger("partitions", 6);
+
     private static final int PRODUCERS = 4;
     private static final int GROUPS = 4;
     private static final int CONSUMERS = 10;
     private static final int SINGLE_RECORDS_PER_S = 2_000;
 
-    /** Keeps a turn within the page cache on a fast machine. */
-    private static final int MAX_MB_PER_S = 400;
+    /** Keeps the slices of a round within the page cache on a fast machine. */
+    private static final int MAX_MB_PER_S = 200;
 
-    /** With this backlog for each second of a turn, the consumers need about that long. */
+    /** With this backlog for each second of a slice, the consumers need about that long. */
     private static final int BACKLOG_MB_PER_S = 150;
 
-    /** Returns the paths with these keys, or all if there is no key. */
-    public static List<HotPath> named(List<String> keys) {
-        List<String> known = Stream.of(values()).map(HotPath::key).toList();
-        for (String key : keys) {
-            if (!known.contains(key))
-                throw new IllegalArgumentException("there is no path '" + key + "'; there are " + known);
-        }
-        return Stream.of(values()).filter(path -> keys.isEmpty() || keys.contains(path.key())).toList();
-    }
-
     /** The name in arguments and figures. */
-    public String key() {
+    String key() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Runs the load on a new topic for about that long. */
-    LoadReport run(ServerCluster cluster, double seconds) throws Exception {
-        try (LoadTopic topic = LoadTopic.create(cluster, PARTITIONS, Map.of())) {
-            return switch (this) {
-                case LARGE_BATCHES -> topic.produce(batches(1_024, 128 << 10, seconds));
-                case SMALL_RECORDS -> topic.produce(batches(100, ProduceLoad.DEFAULT_BATCH_BYTES, seconds));
-                case SMALL_BATCHES -> topic.produce(batches(100, 1 << 10, seconds));
-                case SINGLE_RECORDS -> topic.tail(1, ProduceLoad.singleRecords(100, PARTITIONS)
-                        .atRequestsPerS(SINGLE_RECORDS_PER_S).upToSeconds(seconds));
-                case CONSUMING -> consume(topic, seconds);
-                case OFFSET_COMMITS -> topic.commit(GROUPS, seconds);
-            };
-        }
+    /** Runs the load for at most about that long. */
+    LoadReport run(LoadTopic topic, double seconds) throws Exception {
+        return switch (this) {
+            case LARGE_BATCHES -> topic.produce(batches(1_024, 128 << 10, seconds));
+            case SMALL_RECORDS -> topic.produce(batches(100, ProduceLoad.DEFAULT_BATCH_BYTES, seconds));
+            case SMALL_BATCHES -> topic.produce(batches(100, 1 << 10, seconds));
+            case SINGLE_RECORDS -> topic.tail(1, ProduceLoad.singleRecords(100, PARTITIONS)
+                    .atRequestsPerS(SINGLE_RECORDS_PER_S).upToSeconds(seconds));
+            case CONSUMING -> consume(topic, seconds);
+            case OFFSET_COMMITS -> topic.commit(GROUPS, seconds);
+        };
     }
 
     private static ProduceLoad batches(int valueBytes, int batchBytes, double seconds) {
@@ -77,8 +62,9 @@ public enum HotPath {
     }
 
     private static LoadReport consume(LoadTopic topic, double seconds) throws Exception {
-        topic.produce(ProduceLoad.batches(1_024, ProduceLoad.DEFAULT_BATCH_BYTES, PRODUCERS)
-                .upToMegabytes(BACKLOG_MB_PER_S * seconds));
+        if (topic.endOffsets()[0] == 0)
+            topic.produce(ProduceLoad.batches(1_024, ProduceLoad.DEFAULT_BATCH_BYTES, PRODUCERS)
+                    .upToMegabytes(BACKLOG_MB_PER_S * seconds));
         return topic.consume(CONSUMERS);
     }
 }

@@ -1,7 +1,7 @@
 /**
  * The guard against performance regressions, {@code scripts/bench against}. {@code EarlierBuilds} builds a commit,
- * {@code BuildComparison} runs each {@code HotPath} on clusters of both builds in turns, and {@code CostRatio} decides
- * whether a difference exceeds the noise.
+ * {@code BuildComparison} runs {@code FirstMinutes} and each {@code HotPath} on clusters of both builds in turns, and
+ * {@code CostRatio} decides whether a difference exceeds the noise.
  */
 @NullMarked
 package io.tidemark.testing.bench.against;

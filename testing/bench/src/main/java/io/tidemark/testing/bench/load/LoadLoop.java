@@ -6,8 +6,11 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Runs streams of requests on the calling thread until all are done, and measures what that costs. */
@@ -21,6 +24,11 @@ final class LoadLoop implements AutoCloseable {
     private final List<RequestStream> streams = new ArrayList<>();
     private final List<LoadConnection> connections = new ArrayList<>();
     private final List<LoadConnection> paced = new ArrayList<>();
+
+    /** Is told of each response; its number counts from 0 on its connection. */
+    private interface ResponseListener {
+        void onResponse(LoadConnection connection, int number, long elapsedNanos);
+    }
 
     private LoadLoop() throws IOException {}
 
@@ -38,12 +46,31 @@ final class LoadLoop implements AutoCloseable {
             loop.connect(background, security);
             NodeCpu nodesBefore = NodeCpu.of(cluster);
             long cpuBefore = THREADS.getCurrentThreadCpuTime();
-            double seconds = loop.runUntilDone() / 1e9;
+            double seconds = loop.runUntilDone((_, _, _) -> {}) / 1e9;
             double generatorCpuS = (THREADS.getCurrentThreadCpuTime() - cpuBefore) / 1e9;
             NodeCpu nodes = NodeCpu.of(cluster);
             return new LoadReport(measured.stream().mapToLong(RequestStream::completed).sum(),
                     loop.connections.stream().mapToLong(LoadConnection::responses).sum(), seconds,
-                    nodes.secondsSince(nodesBefore), nodes.compilerSecondsSince(nodesBefore), generatorCpuS);
+                    nodes.secondsSince(nodesBefore), nodes.steadySecondsSince(nodesBefore), generatorCpuS);
+        }
+    }
+
+    /** Runs streams that send in turns, at that rate together. A timer wakes the loop, which could only sleep for 1 ms. */
+    static ResponseTimes time(LoadSecurity security, List<ProduceStream> streams, double requestsPerS)
+            throws IOException {
+        try (LoadLoop loop = new LoadLoop();
+                ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+            loop.connect(streams, security);
+            double intervalNanos = 1e9 / requestsPerS;
+            ResponseTimes times = new ResponseTimes(Instant.now());
+            var waking = timer.scheduleAtFixedRate(loop.selector::wakeup, 0, (long) intervalNanos,
+                    TimeUnit.NANOSECONDS);
+            loop.runUntilDone((connection, number, elapsedNanos) -> {
+                long turn = (long) number * streams.size() + loop.connections.indexOf(connection);
+                times.add((long) (turn * intervalNanos), elapsedNanos);
+            });
+            waking.cancel(false);
+            return times;
         }
     }
 
@@ -58,7 +85,7 @@ final class LoadLoop implements AutoCloseable {
     }
 
     /** Returns the duration in nanoseconds. */
-    private long runUntilDone() throws IOException {
+    private long runUntilDone(ResponseListener listener) throws IOException {
         long begin = System.nanoTime();
         for (LoadConnection connection : connections)
             connection.send(0);
@@ -67,8 +94,11 @@ final class LoadLoop implements AutoCloseable {
             selector.select(paced.isEmpty() ? POLL_MS : PACED_POLL_MS);
             for (SelectionKey key : selector.selectedKeys()) {
                 LoadConnection connection = (LoadConnection) key.attachment();
+                int answered = connection.responses();
                 if (key.isReadable())
                     connection.receive();
+                while (answered < connection.responses())
+                    listener.onResponse(connection, answered++, System.nanoTime() - begin);
                 connection.send(System.nanoTime() - begin);
             }
             selector.selectedKeys().clear();

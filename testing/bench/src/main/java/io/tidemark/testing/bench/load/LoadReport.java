@@ -7,10 +7,10 @@ package io.tidemark.testing.bench.load;
  * @param requests the number of answered requests of all kinds
  * @param seconds the time from the first request to the last response
  * @param nodesCpuS the CPU time of all nodes
- * @param compilersCpuS the part of it that the nodes' JIT compilers used
+ * @param steadyCpuS the same without their JIT compilers
  * @param generatorCpuS the CPU time of the generator's thread
  */
-public record LoadReport(long count, long requests, double seconds, double nodesCpuS, double compilersCpuS,
+public record LoadReport(long count, long requests, double seconds, double nodesCpuS, double steadyCpuS,
         double generatorCpuS) {
     public double perS() {
         return count / seconds;
@@ -38,7 +38,7 @@ public record LoadReport(long count, long requests, double seconds, double nodes
 
     /** The same without the JIT compilers, which work in bursts long after a start. */
     public double steadyCpuUsEach() {
-        return (nodesCpuS - compilersCpuS) * 1e6 / count;
+        return steadyCpuS * 1e6 / count;
     }
 
     /** How busy the generator's thread was, in percent; near 100 it limits the throughput. */

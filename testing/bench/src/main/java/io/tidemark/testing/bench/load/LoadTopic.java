@@ -83,22 +83,30 @@ public final class LoadTopic implements AutoCloseable {
     /** The same in a cluster whose clients need that security. */
     public static LoadTopic create(ServerCluster cluster, LoadSecurity security, int partitions,
             Map<String, String> configs) throws Exception {
-        LoadTopic topic = new LoadTopic(cluster, security, partitions);
+        return new LoadTopic(cluster, security, partitions).create(cluster.size(), configs);
+    }
+
+    /** Creates a topic of one partition, which only the first node has. */
+    public static LoadTopic withOneReplica(ServerCluster cluster) throws Exception {
+        return new LoadTopic(cluster, LoadSecurity.PLAINTEXT, 1).create(1, Map.of());
+    }
+
+    private LoadTopic create(int replicationFactor, Map<String, String> configs) throws Exception {
         try {
-            topic.createInCluster(configs);
-            return topic;
+            createInCluster(replicationFactor, configs);
+            return this;
         } catch (Exception e) {
-            topic.admin.close();
+            admin.close();
             throw e;
         }
     }
 
-    private void createInCluster(Map<String, String> configs) throws Exception {
+    private void createInCluster(int replicationFactor, Map<String, String> configs) throws Exception {
         Map<Integer, List<Integer>> replicas = new HashMap<>();
         for (int partition = 0; partition < partitions; partition++) {
             List<Integer> nodes = new ArrayList<>(cluster.nodes());
             Collections.rotate(nodes, -partition);
-            replicas.put(partition, nodes);
+            replicas.put(partition, nodes.subList(0, replicationFactor));
         }
         id = admin.createTopics(List.of(new NewTopic(name, replicas).configs(configs))).topicId(name).get();
         awaitLeaders();
@@ -132,6 +140,13 @@ public final class LoadTopic implements AutoCloseable {
         LoadReport report = LoadLoop.run(cluster, security, producers(load), List.of());
         verifyEndOffsets();
         return report;
+    }
+
+    /** Runs producers at a fixed rate, and returns the times of their requests. */
+    public ResponseTimes time(ProduceLoad load) throws Exception {
+        ResponseTimes times = LoadLoop.time(security, producers(load), load.requestsPerS());
+        verifyEndOffsets();
+        return times;
     }
 
     /** Runs consumers that each read the whole topic; the report counts the records of all. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The requests of one producer to one leader. Each batch must be acknowledged, at an offset after the last one's. */
 final class ProduceStream implements RequestStream {
-    private static final short VERSION = 13;
+    static final short VERSION = 13;
     private static final int MAX_RESPONSE_BYTES = 64 << 10;
 
     /**

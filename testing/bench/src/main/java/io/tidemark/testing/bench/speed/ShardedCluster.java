@@ -4,6 +4,7 @@ import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.bench.load.LoadReport;
 import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.bench.load.ProduceLoad;
+import io.tidemark.testing.bench.load.ShardActivity;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;

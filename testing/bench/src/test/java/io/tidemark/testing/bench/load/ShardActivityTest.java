@@ -1,4 +1,4 @@
-package io.tidemark.testing.bench.speed;
+package io.tidemark.testing.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.tidemark.testing.bench.speed;
+package io.tidemark.testing.bench.load;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,17 +19,14 @@ import java.util.stream.Stream;
  * @param wakeUps how often the threads have gone to sleep, and so had to be woken up
  * @param handOvers the tasks that the shards got from other threads; NaN if the node does not count them
  */
-record ShardActivity(Map<Path, Long> cpuNanos, double wakeUps, double handOvers) {
+public record ShardActivity(Map<Path, Long> cpuNanos, double wakeUps, double handOvers) {
     /** Reads the activity since the node's start. */
-    static ShardActivity of(long pid, int metricsPort) throws IOException {
+    public static ShardActivity of(long pid, int metricsPort) throws IOException {
         Map<Path, Long> cpuNanos = new HashMap<>();
         double wakeUps = 0;
-        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-            for (Path shard : threads.filter(ShardActivity::isShard).toList()) {
-                String schedule = Files.readString(shard.resolve("schedstat"));
-                cpuNanos.put(shard, Long.parseLong(schedule.substring(0, schedule.indexOf(' '))));
-                wakeUps += sum("voluntary_ctxt_switches", Files.readString(shard.resolve("status")));
-            }
+        for (Path shard : shardsOf(pid)) {
+            cpuNanos.put(shard, NodeCpu.nanosOf(shard));
+            wakeUps += sum("voluntary_ctxt_switches", Files.readString(shard.resolve("status")));
         }
         try (InputStream page = URI.create("http://127.0.0.1:" + metricsPort + "/metrics").toURL()
                 .openStream()) {
@@ -37,11 +35,22 @@ record ShardActivity(Map<Path, Long> cpuNanos, double wakeUps, double handOvers)
         }
     }
 
-    private static boolean isShard(Path thread) {
+    /** Returns the directories of a node's shards in {@code /proc}. */
+    public static List<Path> shardsOf(long pid) throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            return threads.filter(thread -> isShard(nameOf(thread))).toList();
+        }
+    }
+
+    public static boolean isShard(String threadName) {
+        return threadName.matches("shard-\\d+");
+    }
+
+    private static String nameOf(Path thread) {
         try {
-            return Files.readString(thread.resolve("comm")).strip().matches("shard-\\d+");
+            return Files.readString(thread.resolve("comm")).strip();
         } catch (IOException ended) {
-            return false;
+            return "";
         }
     }
 
@@ -52,14 +61,14 @@ record ShardActivity(Map<Path, Long> cpuNanos, double wakeUps, double handOvers)
                 .reduce(Double::sum).orElse(Double.NaN);
     }
 
-    ShardActivity since(ShardActivity earlier) {
+    public ShardActivity since(ShardActivity earlier) {
         Map<Path, Long> used = new HashMap<>(cpuNanos);
         earlier.cpuNanos.forEach((shard, nanos) -> used.merge(shard, -nanos, Long::sum));
         return new ShardActivity(used, wakeUps - earlier.wakeUps, handOvers - earlier.handOvers);
     }
 
     /** Returns the CPU time of the busiest shard, divided by the mean of all. */
-    double busiestToMean() {
+    public double busiestToMean() {
         LongSummaryStatistics all = cpuNanos.values().stream().mapToLong(each -> each).summaryStatistics();
         return all.getMax() / all.getAverage();
     }

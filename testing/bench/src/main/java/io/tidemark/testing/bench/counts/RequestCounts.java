@@ -1,0 +1,73 @@
+package io.tidemark.testing.bench.counts;
+
+import io.tidemark.testing.bench.load.LoadTopic;
+import io.tidemark.testing.bench.load.ShardActivity;
+import io.tidemark.testing.cluster.ServerCluster;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Counts what all shards of a running cluster do for each record of a {@link CountedPath}. */
+public final class RequestCounts {
+    /** Enough that a new connection and the shards' timers add only a few percent. */
+    private static final int RECORDS = 2_000;
+
+    /**
+     * The work of the shards for one record.
+     *
+     * @param handOvers NaN if the nodes do not count them
+     */
+    public record Work(double allocatedBytes, double wakeUps, double handOvers) {}
+
+    private final ServerCluster cluster;
+    private final List<Integer> metricsPorts;
+
+    public RequestCounts(ServerCluster cluster, List<Integer> metricsPorts) {
+        this.cluster = cluster;
+        this.metricsPorts = metricsPorts;
+    }
+
+    public Work work(CountedPath path) throws Exception {
+        try (LoadTopic topic = path.createTopic(cluster)) {
+            path.run(topic, RECORDS);
+            Work before = workSoFar();
+            path.run(topic, RECORDS);
+            Work after = workSoFar();
+            return new Work((after.allocatedBytes - before.allocatedBytes) / RECORDS,
+                    (after.wakeUps - before.wakeUps) / RECORDS,
+                    (after.handOvers - before.handOvers) / RECORDS);
+        }
+    }
+
+    private Work workSoFar() throws Exception {
+        Work sum = new Work(0, 0, 0);
+        for (int node : cluster.nodes()) {
+            ShardActivity activity = ShardActivity.of(pid(node), metricsPorts.get(node - 1));
+            sum = new Work(sum.allocatedBytes + ShardAllocations.bytes(pid(node)),
+                    sum.wakeUps + activity.wakeUps(), sum.handOvers + activity.handOvers());
+        }
+        return sum;
+    }
+
+    /** Returns the system calls for one record by their names, if they {@link SystemCalls#canBeCounted}. */
+    public Map<String, Double> systemCalls(CountedPath path) throws Exception {
+        List<Path> shards = new ArrayList<>();
+        for (int node : cluster.nodes())
+            shards.addAll(ShardActivity.shardsOf(pid(node)));
+        try (LoadTopic topic = path.createTopic(cluster)) {
+            path.run(topic, RECORDS / 10);
+            try (SystemCalls calls = SystemCalls.of(shards)) {
+                path.run(topic, RECORDS);
+                Map<String, Double> each = new TreeMap<>();
+                calls.finish().forEach((name, count) -> each.put(name, (double) count / RECORDS));
+                return each;
+            }
+        }
+    }
+
+    private long pid(int node) {
+        return cluster.process(node).pid();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The tail of the latency at a fixed rate of arrivals, {@code scripts/bench tail}. {@code TailPart} runs the load
+ * generator on three nodes, and on the bare program that is their floor.
+ */
+@NullMarked
+package io.tidemark.testing.bench.tail;
+
+import org.jspecify.annotations.NullMarked;

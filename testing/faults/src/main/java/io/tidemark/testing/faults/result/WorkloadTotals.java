@@ -18,6 +18,7 @@ public final class WorkloadTotals implements HistoryVisitor {
     }
 
     private final Map<String, Totals> workloads = new TreeMap<>();
+    private long finalRecords;
     private long compactedOffsets;
     private long compactedRecords;
 
@@ -27,7 +28,7 @@ public final class WorkloadTotals implements HistoryVisitor {
             return;
         switch (operation.kind()) {
             case SEND, TRANSACTION, POLL, ACQUIRE -> count(operation);
-            case FINAL_READ -> operation.steps().forEach(this::countCompacted);
+            case FINAL_READ -> operation.steps().forEach(this::countFinal);
             default -> {
                 // The others neither write nor receive records.
             }
@@ -47,21 +48,24 @@ public final class WorkloadTotals implements HistoryVisitor {
         }
     }
 
-    private void countCompacted(OperationStep step) {
-        if (step instanceof OperationStep.Polled polled
-                && polled.topic().equals(FaultTopics.COMPACTED)
-                && !polled.records().isEmpty()) {
+    private void countFinal(OperationStep step) {
+        if (!(step instanceof OperationStep.Polled polled))
+            return;
+        finalRecords += polled.records().size();
+        if (polled.topic().equals(FaultTopics.COMPACTED) && !polled.records().isEmpty()) {
             compactedOffsets += polled.records().getLast().offset() + 1;
             compactedRecords += polled.records().size();
         }
     }
 
-    /** Returns a heading and the figures for each workload, and for compaction if the run had a compacted topic. */
+    /** Returns a heading and the figures for each workload, for the final read, and for a compacted topic. */
     public Map<String, String> figures() {
         Map<String, String> figures = new LinkedHashMap<>();
         workloads.forEach((name, totals) -> figures.put("Workload " + name,
                 String.format(Locale.ROOT, "%,d records confirmed, %,d read", totals.confirmed,
                         totals.read)));
+        if (finalRecords > 0)
+            figures.put("Read after the faults", String.format(Locale.ROOT, "%,d records", finalRecords));
         if (compactedOffsets > 0)
             figures.put("Removed by compaction", String.format(Locale.ROOT, "%,d of %,d records",
                     compactedOffsets - compactedRecords, compactedOffsets));

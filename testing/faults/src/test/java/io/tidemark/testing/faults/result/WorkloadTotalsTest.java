@@ -50,6 +50,7 @@ class WorkloadTotalsTest {
                 polled(FaultTopics.COMPACTED, 3, 9));
         add("final-30000", OperationKind.FINAL_READ, OperationResult.OK, polled(FaultWorkload.TOPIC, 5));
 
-        assertThat(totals.figures()).containsExactly(entry("Removed by compaction", "8 of 10 records"));
+        assertThat(totals.figures()).containsExactly(entry("Read after the faults", "3 records"),
+                entry("Removed by compaction", "8 of 10 records"));
     }
 }

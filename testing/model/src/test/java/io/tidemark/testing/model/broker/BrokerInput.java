@@ -21,7 +21,7 @@ public sealed interface BrokerInput {
 
     record WriteArrives(char value, int acks) implements BrokerInput {}
 
-    /** @param isNew false if the fetch has been waiting, and so does not report its position again */
+    /** A follower's fetch. One that has been waiting is not new, and does not report its position again. */
     record FetchArrives(PartitionFetch fetch, boolean isNew) implements BrokerInput {}
 
     record RecordsArrive(FetchPosition position, FetchAnswer answer) implements BrokerInput {}

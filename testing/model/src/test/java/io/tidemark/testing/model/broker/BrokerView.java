@@ -26,6 +26,8 @@ public record BrokerView(int id, ProcessView process, @Nullable MetadataSnapshot
     public static final long UNREGISTERED = -1;
 
     /**
+     * The running process of a broker.
+     *
      * @param epoch the broker epoch, or {@link #UNREGISTERED}
      * @param previousEpoch what its registration will claim to continue
      * @param hasLostPower whether the machine has, since the broker's last registration
@@ -33,6 +35,8 @@ public record BrokerView(int id, ProcessView process, @Nullable MetadataSnapshot
     public record ProcessView(long epoch, long previousEpoch, boolean hasLostPower) {}
 
     /**
+     * The broker's replica of the partition.
+     *
      * @param flushedOffset a power failure loses nothing below it
      * @param followers what it knows of each by broker id; null unless it leads
      * @param position its next fetch; null unless it follows a leader

@@ -43,6 +43,6 @@ public record FetchAnswer(Errors error, long highWatermark, long logStartOffset,
 
     LeaderResponse toResponse() {
         return new LeaderResponse(error, highWatermark, logStartOffset, diverging,
-                ByteBuffer.wrap(batches.array().clone()));
+                ByteBuffer.allocate(batches.limit()).put(batches.duplicate()).flip());
     }
 }

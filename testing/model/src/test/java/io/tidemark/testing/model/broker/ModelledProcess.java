@@ -91,7 +91,8 @@ final class ModelledProcess {
             case FetchArrives(PartitionFetch fetch, boolean isNew) ->
                 fetched = FetchAnswer.of(fetch(fetch, isNew));
             case RecordsArrive(var position, FetchAnswer answer) -> {
-                if (find() instanceof Partition replica)
+                Partition replica = find();
+                if (replica != null)
                     replica.fetching().fetched(position, answer.toResponse());
             }
             case ProposalEnds(var outcome) -> {
@@ -123,7 +124,8 @@ final class ModelledProcess {
     }
 
     private FetchedPartition fetch(PartitionFetch fetch, boolean isNew) {
-        if (!(find() instanceof Partition replica))
+        Partition replica = find();
+        if (replica == null)
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         return isNew ? replica.fetch(fetch, true) : replica.fetchAgain(fetch, true);
     }

@@ -35,7 +35,7 @@ final class ModelledWriters {
     private final List<UnansweredWrite> unanswered = new ArrayList<>();
     private final List<WriteAnswer> answers = new ArrayList<>();
     private @Nullable DoubtQuestion question;
-    private Consumer<@Nullable ApiMessage> onAnswer = _ -> {};
+    private Consumer<ApiMessage> onAnswer = _ -> {};
 
     ModelledWriters(MetadataCache images, ReplicaHost replicas) {
         requests.add(new ProduceApi(images, replicas, new SimulatedClock(), (_, _, _, _) -> {

@@ -62,8 +62,9 @@ final class RunningBroker {
     /** The search chooses what is lost, and not the disk's randomness. */
     private void losePower(int keptRecords) {
         disk.syncEverything();
+        PartitionLog log = process.log();
         try {
-            if (process.log() instanceof PartitionLog log)
+            if (log != null)
                 disk.truncateExternally(log.directory().resolve(SEGMENT),
                         (long) keptRecords * StoredValue.BYTES);
         } catch (IOException e) {

@@ -76,8 +76,8 @@ record CrashSteps(SearchScope scope, ModelState state, PossibleSteps steps) {
      */
     private static void restart(NextState next, int id, BrokerInput crash) {
         ModelNode before = next.node(id);
-        if (before.view().proposal() instanceof AlterPartitionRequestData request
-                && before.decision() == null)
+        AlterPartitionRequestData request = before.view().proposal();
+        if (request != null && before.decision() == null)
             next.addLate(new LateProposal(request));
         next.deliver(id, crash);
         ImageArrives early = new ImageArrives(next.metadata().seenBy(id));

@@ -27,9 +27,11 @@ record LeaderSteps(SearchScope scope, ModelState state, PossibleSteps steps, int
             addWrite();
             addLagChecks();
         }
-        if (broker.proposal() instanceof AlterPartitionRequestData request)
+        AlterPartitionRequestData request = broker.proposal();
+        if (request != null)
             addProposal(request);
-        if (broker.question() instanceof DoubtQuestion question)
+        DoubtQuestion question = broker.question();
+        if (question != null)
             steps.progress(next -> ask(next, question), "Broker %d asks broker %d about its writes in doubt.",
                     id,
                     question.successor());

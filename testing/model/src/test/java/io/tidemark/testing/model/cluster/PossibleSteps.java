@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Collects the transitions of one state. Those that change nothing are dropped. */
+@SuppressWarnings("AnnotateFormatMethod") // The annotation would be one more dependency.
 final class PossibleSteps {
     private final SearchScope scope;
     private final ModelState state;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What causes a decision of the controller. */
 public sealed interface ControllerEvent {
-    /** @param previousEpoch the epoch of the previous process, if the disk shows that none of its writes was lost */
+    /** A broker names the epoch of its previous process only if its disk shows that no write was lost. */
     record BrokerRegisters(int broker, long previousEpoch) implements ControllerEvent {}
 
     record SessionExpires(int broker) implements ControllerEvent {}
@@ -25,7 +25,7 @@ public sealed interface ControllerEvent {
 
     record MinInsyncChanges(int value) implements ControllerEvent {}
 
-    /** @param replicas null cancels the reassignment */
+    /** A reassignment, or with null its cancellation. */
     record ReplicasChange(@Nullable List<Integer> replicas) implements ControllerEvent {}
 
     record PreferredElection() implements ControllerEvent {}

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A state of the controller. Equal states share one instance, which takes each decision only once. */
 public final class ControllerState {
-    /** @param response null unless the event is a proposal */
+    /** The result of an event. Only a proposal has a response. */
     public record Decided(ControllerState next, @Nullable AlterPartitionResponseData response) {}
 
     private final ModelledController controller;

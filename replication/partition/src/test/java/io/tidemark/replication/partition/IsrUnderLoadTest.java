@@ -75,6 +75,7 @@ class IsrUnderLoadTest {
 
     @Test
     void suchFollowersLeaveTogetherIfTheLeaderMayRemainAlone() {
+        it.lead(1, 1, 2, 3);
         it.run(() -> it.partition.assign(Objects.requireNonNull(it.partition.registration()), 1));
         lagWhileBroker3CopiesEachSecond(2);
         assertThat(it.proposed.element().brokers()).containsExactly(1);

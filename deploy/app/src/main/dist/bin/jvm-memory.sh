@@ -215,9 +215,6 @@ size_node() {
   # By default C2 copies the whole path of a request into each of its callers, and compiles it again there. With these
   # limits it needs about half of the time, and the code is as fast.
   add_defaults -XX:FreqInlineSize=120 -XX:InlineSmallCode=600
-  # A method with a profile in the class cache goes to C2 when C1's code first reports to the JVM: by default after 2^11
-  # calls, long before C2 can pay for itself. With 2^14 it waits about as long as a method without such a profile.
-  add_defaults -XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=17
   # The C library keeps what the compilers have freed, which is a tenth of an idle node.
   [[ $OSTYPE != linux-gnu* ]] || add_defaults -XX:TrimNativeHeapInterval=60000
   # That does not reach the free end of an arena, which grows to twice the largest freed block. By default there are

@@ -109,7 +109,7 @@ class JvmMemoryTest {
     void aGivenCollectorIsTheOnlyOne(String variable) throws Exception {
         Map<String, String> given = Map.of(variable, "-Da=b -XX:+UseZGC");
         assertThat(flags(NODE, given))
-                .filteredOn(flag -> !flag.matches(".*(OutOfMemory|TrimNative|Inline|Tier2).*"))
+                .filteredOn(flag -> !flag.matches(".*(OutOfMemory|TrimNative|Inline).*"))
                 .containsExactly("-Xmx16384m", "-Xms16m", "-XX:MaxDirectMemorySize=4096m");
         assertThat(flags("size_command 256", given)).containsExactly("-Xmx256m", "-Xms16m");
     }

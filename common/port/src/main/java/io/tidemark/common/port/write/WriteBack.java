@@ -8,14 +8,16 @@ import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Limits the {@link DirtyBytes} of a log directory. Above a quarter of its share it writes the oldest ones to the disk. Once
- * there is room for less than half a share, the rate that it allows each writer falls, until they write together as fast as
- * the disk does. So the heaviest writers are slowed down first. Safe on any thread, without a lock.
+ * Limits the {@link DirtyBytes} of a log directory. It writes each whole piece of a file to the disk at once, so that no flush
+ * fills the disk's queue. Above a quarter of its share it also writes the oldest of the other bytes. Once there is room for
+ * less than half a share, the rate that it allows each writer falls, until they write together as fast as the disk does. So the
+ * heaviest writers are slowed down first. Safe on any thread, without a lock.
  */
 final class WriteBack {
     /** How many pieces are written at once, at most. More would only delay the disk's reads and fsyncs. */
@@ -28,15 +30,17 @@ final class WriteBack {
     private static final long MAX_PIECE_BYTES = 4L << 20;
     private static final int PIECES_PER_SHARE = 16;
 
-    /** The growing end of a file that is not written back yet. It is in the queue, or with one thread, unless it is empty. */
+    /** The growing end of a file that is not written back yet. */
     static final class DirtyTail {
         private final Path file;
-        private final AtomicLong bytes = new AtomicLong();
-        private long position;
+        private final AtomicLong start;
+        private final AtomicLong end;
+        private final AtomicBoolean isQueued = new AtomicBoolean();
 
         DirtyTail(Path file, long position) {
             this.file = file;
-            this.position = position;
+            start = new AtomicLong(position);
+            end = new AtomicLong(position);
         }
     }
 
@@ -49,6 +53,8 @@ final class WriteBack {
     private final PendingWork pieces;
     private final HeavyLoadDetector load;
     private final Queue<DirtyTail> tails = new ConcurrentLinkedQueue<>();
+    /** Has a tail once for each piece that it has completed. */
+    private final Queue<DirtyTail> wholePieces = new ConcurrentLinkedQueue<>();
     private final AtomicInteger workers = new AtomicInteger();
 
     /** @param threads must accept {@link #THREADS} tasks */
@@ -66,9 +72,16 @@ final class WriteBack {
 
     void appended(DirtyTail tail, long bytes) {
         dirtyBytes.add(bytes);
-        if (tail.bytes.getAndAdd(bytes) == 0)
-            tails.add(tail);
+        long end = tail.end.addAndGet(bytes);
+        for (long piece = (end - bytes) / pieceBytes; piece < end / pieceBytes; piece++)
+            wholePieces.add(tail);
+        enqueue(tail);
         startWorker();
+    }
+
+    private void enqueue(DirtyTail tail) {
+        if (tail.start.get() < tail.end.get() && !tail.isQueued.getAndSet(true))
+            tails.add(tail);
     }
 
     /** As {@link DirectoryWrites#bytesPerMs}. */
@@ -105,36 +118,43 @@ final class WriteBack {
         return dirtyBytes.get() - shareBytes / 4;
     }
 
+    /** One thread follows the appends. More only help while the disk is behind. */
     private void startWorker() {
         int running = workers.get();
-        if (running < THREADS && excessBytes() > (running + 1) * pieceBytes && !tails.isEmpty()
-                && workers.compareAndSet(running, running + 1))
+        boolean isNeeded = (running == 0 && !wholePieces.isEmpty())
+                || (excessBytes() > (running + 1) * pieceBytes && !tails.isEmpty());
+        if (running < THREADS && isNeeded && workers.compareAndSet(running, running + 1))
             threads.execute(this::work);
     }
 
     /** Writes one piece in each task, so that a simulation can let time pass between them. */
     private void work() {
-        DirtyTail oldest = excessBytes() > 0 ? tails.poll() : null;
-        if (oldest != null) {
-            takePiece(oldest);
-            threads.execute(this::work);
+        if (wholePieces.poll() instanceof DirtyTail tail) {
+            takePiece(tail, true);
+        } else if (excessBytes() > 0 && tails.poll() instanceof DirtyTail oldest) {
+            oldest.isQueued.set(false);
+            takePiece(oldest, false);
+        } else {
+            workers.decrementAndGet();
+            startWorker();
             return;
         }
-        workers.decrementAndGet();
-        startWorker();
+        threads.execute(this::work);
     }
 
     /** Returns the tail to the queue first, so that several threads can work on a single busy file. */
-    private void takePiece(DirtyTail tail) {
-        long position = tail.position;
-        long bytes = Math.min(pieceBytes, tail.bytes.get());
-        tail.position += bytes;
-        if (tail.bytes.addAndGet(-bytes) > 0)
-            tails.add(tail);
+    private void takePiece(DirtyTail tail, boolean onlyIfWhole) {
+        long start = tail.start.get();
+        long pieceEnd = start - start % pieceBytes + pieceBytes;
+        long end = onlyIfWhole ? pieceEnd : Math.min(pieceEnd, tail.end.get());
+        boolean isTaken = start < end && end <= tail.end.get() && tail.start.compareAndSet(start, end);
+        enqueue(tail);
+        if (!isTaken)
+            return;
         startWorker();
-        load.written(bytes);
-        pieces.run(() -> write(tail.file, position, bytes));
-        dirtyBytes.remove(bytes);
+        load.written(end - start);
+        pieces.run(() -> write(tail.file, start, end - start));
+        dirtyBytes.remove(end - start);
     }
 
     private void write(Path file, long position, long bytes) {

@@ -157,10 +157,8 @@ public final class ShardFetchSession {
             if (now.isSearchUnfinished())
                 scheduleCheck();
             // A partition that has got records goes to the back of the queue, behind those that were passed over.
-            boolean isPassedOver = limit < fetch.maxBytes() && now.bytes() == 0;
-            isAnyPassedOver |= isPassedOver;
-            return !isWatched || isPassedOver || now.isThrottled() || now.isSearchUnfinished()
-                    || now.isBatchTooLarge();
+            isAnyPassedOver |= now.isBatchTooLarge();
+            return !isWatched || now.isThrottled() || now.isSearchUnfinished() || now.isBatchTooLarge();
         }
 
         /** A follower that must flush before it reports records would never report any while more keep coming. */

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
+import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.LogConfig.Tiering;
+import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
@@ -231,6 +233,22 @@ class ShardFetchSessionTest {
         it.produce(ALL);
         again(session, 0);
         assertThat(results).singleElement().satisfies(each -> assertThat(each.bytes()).isPositive());
+    }
+
+    /** The record bypasses the partition, which wakes nobody, so only a needless read finds it. */
+    @Test
+    void idlePartitionIsNotReadAgainBecauseTheResponseIsSmallerThanItsLimit() {
+        it.lead(1, 1, 2);
+        FetchParams small = new FetchParams(1, 1_000, 0);
+        ShardFetchSession session = sessions.open(follower(0), small);
+        results.clear();
+        it.run(() -> {
+            it.log.appendAsLeader(Batches.of(0, new byte[10]), 1, AppendOrigin.CLIENT);
+            it.log.write();
+        });
+        sessions.fetch(session, small);
+        assertThat(it.log.logEndOffset()).isOne();
+        assertThat(results).isEmpty();
     }
 
     @Test

@@ -14,6 +14,9 @@ public final class RequestCounts {
     /** Enough that a new connection and the shards' timers add only a few percent. */
     private static final int RECORDS = 2_000;
 
+    /** They share the followers' fetch sessions with the written partition, and must add no work. */
+    private static final int IDLE_PARTITIONS = 120;
+
     /**
      * The work of the shards for one record.
      *
@@ -30,7 +33,8 @@ public final class RequestCounts {
     }
 
     public Work work(CountedPath path) throws Exception {
-        try (LoadTopic topic = path.createTopic(cluster)) {
+        try (LoadTopic _ = LoadTopic.create(cluster, IDLE_PARTITIONS, Map.of());
+                LoadTopic topic = path.createTopic(cluster)) {
             path.run(topic, RECORDS);
             Work before = workSoFar();
             path.run(topic, RECORDS);

@@ -4,6 +4,7 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaShard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +12,9 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>An exception of a state machine costs the clients of this partition a retry and affects no other partition. Owned by
- * the shard.
+ * the partition's shard; unless it is loading, it migrates with the partition.
  *
  * @param <M> the state machine
  * @param <S> the state in the log
@@ -52,13 +55,13 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     }
 
     private final CoordinatorKind<M, S, R> kind;
-    private final Partition partition;
+    private final TopicIdPartition id;
     private final int leaderEpoch;
-    private final Shard shard;
+    private final ReplicaShard shard;
     private final Clock clock;
     private final Executor io;
     private final CoordinatorMemory<S>.Account memory;
-    private final SlicePacer pacer;
+    private final Function<Shard, SlicePacer> pacers;
     private final Map<Object, Shard.Timer> timers = new HashMap<>();
     private State state = new State.Refusing(Errors.COORDINATOR_LOAD_IN_PROGRESS);
     private boolean isEnded;
@@ -66,25 +69,29 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     /** Whether a step is running whose effects have not been applied yet. */
     private boolean isStepping;
 
-    Coordinator(CoordinatorKind<M, S, R> kind, Partition partition, int leaderEpoch, Shard shard, Clock clock,
-            Executor io, CoordinatorMemory<S>.Account memory, SlicePacer pacer) {
+    Coordinator(CoordinatorKind<M, S, R> kind, ReplicaShard shard, int leaderEpoch, Clock clock,
+            Executor io, CoordinatorMemory<S>.Account memory, Function<Shard, SlicePacer> pacers) {
         this.kind = kind;
-        this.partition = partition;
+        this.id = shard.replica().id();
         this.leaderEpoch = leaderEpoch;
         this.shard = shard;
         this.clock = clock;
         this.io = io;
         this.memory = memory;
-        this.pacer = pacer;
+        this.pacers = pacers;
+    }
+
+    ReplicaShard shard() {
+        return shard;
     }
 
     /** Adds its partition and leader epoch to its state. */
     CoordinatorRuntime.CommittedState<S> with(S committed) {
-        return new CoordinatorRuntime.CommittedState<>(partition.id(), leaderEpoch, committed);
+        return new CoordinatorRuntime.CommittedState<>(id, leaderEpoch, committed);
     }
 
     boolean isOf(Partition other) {
-        return partition.id().equals(other.id());
+        return id.equals(other.id());
     }
 
     boolean isOf(Partition other, int epoch) {
@@ -97,24 +104,35 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         if (isEnded)
             return;
         long sinceMs = nowMs();
-        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, shard, io, memory::count,
+        Partition partition = shard.replica();
+        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, partition.shard(), io,
+                memory::count,
                 loaded -> {
-                    LOG.debug("Loaded the coordinator of {} in {} ms", partition.id(), nowMs() - sinceMs);
+                    LOG.debug("Loaded the coordinator of {} in {} ms", id, nowMs() - sinceMs);
                     serve(loaded);
                 }, why -> {
-                    LOG.error("Failed to load the coordinator of {}: {}", partition.id(), why);
-                    state = new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE);
+                    LOG.error("Failed to load the coordinator of {}: {}", id, why);
+                    enter(new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE));
                     memory.clear();
                 });
-        state = new State.Loading(loader);
+        enter(new State.Loading(loader));
         loader.begin();
     }
 
     private void serve(S loaded) {
-        CoordinatorLog<S, R> log = new CoordinatorLog<>(kind, partition, leaderEpoch, shard, clock, loaded);
+        CoordinatorLog<S, R> log = new CoordinatorLog<>(kind, shard, leaderEpoch, clock, loaded);
         State.Serving<M, S, R> serving = new State.Serving<>(kind.machines().apply(leaderEpoch), log);
-        state = serving;
+        enter(serving);
         step(serving, serving.machine()::begin);
+    }
+
+    /** The loader reads the log through the partition, which therefore keeps its shard meanwhile. */
+    private void enter(State next) {
+        if (state instanceof State.Loading)
+            shard.replica().departure().unpin();
+        if (next instanceof State.Loading)
+            shard.replica().departure().pin();
+        state = next;
     }
 
     /** Called when this broker does not lead in that epoch any more. */
@@ -128,7 +146,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         timers.values().forEach(Shard.Timer::cancel);
         timers.clear();
         State before = state;
-        state = new State.Refusing(why);
+        enter(new State.Refusing(why));
         memory.clear();
         if (before instanceof State.Loading(CoordinatorLoader<?, ?> loader))
             loader.cancel();
@@ -144,7 +162,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
             machine.end(why);
         } catch (RuntimeException e) {
             LOG.error("Failed to complete pending requests while unloading the coordinator of {}",
-                    partition.id(), e);
+                    id, e);
         }
     }
 
@@ -174,6 +192,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
 
     /** @param work returns whether it succeeded */
     private void serve(Predicate<State.Serving<M, S, R>> work, Consumer<Errors> refused) {
+        shard.replica().countRequest();
         switch (state) {
             case State.Loading _ -> refused.accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
             case State.Refusing(Errors why) -> refused.accept(why);
@@ -218,7 +237,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
             return true;
         } catch (RuntimeException e) {
             LOG.error("Unexpected error in the coordinator of {}; reloading it from its log",
-                    partition.id(), e);
+                    id, e);
             if (isCurrent(serving)) {
                 stopServing(Errors.COORDINATOR_LOAD_IN_PROGRESS);
                 shard.schedule(RELOAD_DELAY_MS, this::load);
@@ -334,6 +353,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
 
     private void setSliceTimer(State.Serving<M, S, R> serving, Object name, long delayMs) {
         schedule(name, delayMs, () -> {
+            SlicePacer pacer = pacers.apply(shard.replica().shard());
             long pauseMs = pacer.remainingPauseMs();
             if (pauseMs > 0)
                 setSliceTimer(serving, name, pauseMs);

@@ -1,12 +1,13 @@
 package io.tidemark.broker.coordinator;
 
+import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -93,7 +94,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
     private final CoordinatorKind<M, S, R> kind;
     private final ReplicaHost replicas;
     private final MetadataCache images;
-    private final List<ShardCoordinators<M, S, R>> shards = new ArrayList<>();
+    private final HostedCoordinators<M, S, R> coordinators;
 
     /**
      * Creates coordinators that start when this broker begins to lead their partitions.
@@ -106,12 +107,9 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
         this.kind = kind;
         this.replicas = replicas;
         this.images = images;
-        CoordinatorMemory<S> memory = new CoordinatorMemory<>(kind.sizes(), this::replicasOn);
-        for (ShardReplicas each : replicas.shards()) {
-            ShardCoordinators<M, S, R> on = new ShardCoordinators<>(kind, each.shard(), clock, io, memory);
-            each.addLeadershipListener(kind.topic(), on);
-            shards.add(on);
-        }
+        coordinators = new HostedCoordinators<>(kind, clock, io,
+                new CoordinatorMemory<>(kind.sizes(), this::replicasOn));
+        replicas.shards().forEach(each -> each.addLeadershipListener(kind.topic(), coordinators));
     }
 
     private int replicasOn(int brokerId) {
@@ -158,8 +156,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
             refused.accept(Errors.NOT_COORDINATOR);
             return;
         }
-        ShardCoordinators<M, S, R> on = ofPartition(number);
-        on.shard().dispatch(() -> on.submit(number, work, refused),
+        dispatch(number, on -> coordinators.submit(on, number, work, refused),
                 () -> refused.accept(Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
@@ -173,8 +170,11 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
                 || IntStream.range(0, topic.partitions().size()).allMatch(each -> isHandedOver(topic, each)));
     }
 
-    private ShardCoordinators<M, S, R> ofPartition(int number) {
-        return shards.get(replicas.indexOf(new TopicPartition(kind.topic(), number)));
+    /** Runs a task on the shard of a partition, and passes it that shard. */
+    private void dispatch(int number, Consumer<Shard> task, Runnable rejected) {
+        replicas.migrations().dispatch(new TopicPartition(kind.topic(), number),
+                on -> task.accept(on.shard()),
+                rejected);
     }
 
     /**
@@ -185,8 +185,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
      */
     public void endTransaction(int partition, TransactionEnd end, Consumer<Errors> outcome) {
         OneResponse<Errors> once = new OneResponse<>(outcome);
-        ShardCoordinators<M, S, R> on = ofPartition(partition);
-        on.shard().dispatch(() -> on.endTransaction(partition, end, once),
+        dispatch(partition, on -> coordinators.endTransaction(on, partition, end, once),
                 () -> once.accept(Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
@@ -199,14 +198,19 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
         TopicPartition partition = partitionOf(key);
         if (partition == null)
             return;
-        ShardCoordinators<M, S, R> on = ofPartition(partition.partition());
-        on.shard().dispatch(() -> on.submit(partition.partition(), work, _ -> {}), () -> {});
+        int number = partition.partition();
+        dispatch(number, on -> coordinators.submit(on, number, work, _ -> {}), () -> {});
     }
 
-    /** Runs an operation on all coordinators of this broker that are serving. */
+    /**
+     * Runs an operation on all coordinators of this broker that are serving. Called while a change of the metadata is
+     * applied, when no coordinator is between two shards.
+     */
     public void submitToAll(Operation<M, S, R> work) {
-        for (ShardCoordinators<M, S, R> on : shards)
-            on.shard().dispatch(() -> on.all().forEach(each -> each.submit(work, _ -> {})), () -> {});
+        for (ShardReplicas on : replicas.shards())
+            on.shard().dispatch(
+                    () -> coordinators.all(on.shard()).forEach(each -> each.submit(work, _ -> {})),
+                    () -> {});
     }
 
     /**
@@ -243,24 +247,28 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
             done.accept(List.of(), Errors.NONE);
             return;
         }
+        TopicImage topic = images.get().topics().topic(kind.topic());
         AtomicReference<Errors> error = new AtomicReference<>(Errors.NONE);
-        List<List<T>> results = new ArrayList<>();
-        Countdown running = new Countdown(shards.size(),
-                () -> done.accept(results.stream().flatMap(List::stream).toList(), error.get()));
-        for (ShardCoordinators<M, S, R> on : shards) {
-            List<T> ofShard = new ArrayList<>();
-            results.add(ofShard);
-            on.shard().dispatch(() -> {
-                for (Coordinator<M, S, R> each : on.all())
-                    each.submit(
-                            (machine, step) -> ofShard.add(question.apply(each).run(machine, step)),
-                            error::set);
-                running.countDown();
-            }, () -> {
-                error.set(Errors.COORDINATOR_NOT_AVAILABLE);
-                running.countDown();
-            });
-        }
+        // By partition, since asking each shard could miss a coordinator that migrates, or find it twice.
+        FanOut.<Integer, List<T>>run(
+                IntStream.range(0, topic == null ? 0 : topic.partitions().size()).boxed().toList(),
+                (number, found) -> dispatch(number, on -> found.accept(ask(on, number, question, error::set)),
+                        () -> {
+                            error.set(Errors.COORDINATOR_NOT_AVAILABLE);
+                            found.accept(List.of());
+                        }),
+                results -> done.accept(results.stream().flatMap(List::stream).toList(), error.get()));
+    }
+
+    /** Returns the result of a partition's coordinator, or nothing if none serves. */
+    private <T> List<T> ask(Shard on, int number, Function<Coordinator<M, S, R>, Query<M, S, R, T>> question,
+            Consumer<Errors> refused) {
+        List<T> result = new ArrayList<>();
+        Coordinator<M, S, R> coordinator = coordinators.find(on, number);
+        if (coordinator != null)
+            coordinator.submit((machine, step) -> result.add(question.apply(coordinator).run(machine, step)),
+                    refused);
+        return result;
     }
 
     /**

@@ -61,9 +61,9 @@ final class CoordinatorFixture {
     private final SimulatedShard shard = process.shard("shard");
     private final SimulatedDisk disk = new SimulatedDisk(1);
     private final Executor io = process.pool("io", 1, 10, 3);
-    private final ShardCoordinators<WordMachine, PVector<String>, String> coordinators = new ShardCoordinators<>(
+    private final HostedCoordinators<WordMachine, PVector<String>, String> coordinators = new HostedCoordinators<>(
             new CoordinatorKind<>("__words", new WordFormat(), _ -> machine(), Compression.NONE, 1_000, 200),
-            shard, scheduler.clock(), io,
+            scheduler.clock(), io,
             new CoordinatorMemory<>(List.of(new StateSize<>(words, List::size)), _ -> 1));
     /** The other replicas; at first none can be reached. */
     RepairSource repairs = (_, response) -> response.accept(new RepairResponse.Unavailable());
@@ -180,14 +180,14 @@ final class CoordinatorFixture {
     /** Runs an operation on the state machine; returns the error if there is one. */
     List<Errors> submit(CoordinatorRuntime.Operation<WordMachine, PVector<String>, String> work) {
         List<Errors> refused = new ArrayList<>();
-        shard.run(() -> coordinators.submit(0, work, refused::add));
+        shard.run(() -> coordinators.submit(shard, 0, work, refused::add));
         passMs(0);
         return refused;
     }
 
     /** Submits an operation during a step. */
     void submitDuringStep(CoordinatorRuntime.Operation<WordMachine, PVector<String>, String> work) {
-        coordinators.submit(0, work, _ -> {});
+        coordinators.submit(shard, 0, work, _ -> {});
     }
 
     /** Appends words; the returned list gets the result, now or later. */
@@ -212,7 +212,7 @@ final class CoordinatorFixture {
     /** Ends a transaction; the returned list gets the result, now or later. */
     List<Errors> end(TransactionEnd end) {
         List<Errors> results = new ArrayList<>();
-        shard.run(() -> coordinators.endTransaction(0, end, results::add));
+        shard.run(() -> coordinators.endTransaction(shard, 0, end, results::add));
         passMs(0);
         return results;
     }

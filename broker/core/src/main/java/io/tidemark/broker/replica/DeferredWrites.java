@@ -28,13 +28,27 @@ final class DeferredWrites {
 
     /** Runs all writes. Those that arrive meanwhile still wait for their turn. Called once, on the replica's shard. */
     void releaseOn(ShardReplicas owner) {
-        while (!newest.compareAndSet(NoWrites.OPEN, NoWrites.RELEASED)) {
-            Deque<Consumer<ShardReplicas>> writes = new ArrayDeque<>();
-            for (Chain chain = newest.getAndSet(NoWrites.OPEN); chain instanceof LaterWrite each; chain = each
-                    .earlier())
-                writes.addFirst(each.write());
+        while (!newest.compareAndSet(NoWrites.OPEN, NoWrites.RELEASED))
+            takeAll().forEach(write -> write.accept(owner));
+    }
+
+    /** As {@link #releaseOn}, if earlier writes may still be on their way: each runs behind what the shard has queued. */
+    void releaseBehindQueueOf(ShardReplicas owner) {
+        if (newest.compareAndSet(NoWrites.OPEN, NoWrites.RELEASED))
+            return;
+        Deque<Consumer<ShardReplicas>> writes = takeAll();
+        owner.shard().execute(() -> {
             writes.forEach(write -> write.accept(owner));
-        }
+            releaseBehindQueueOf(owner);
+        });
+    }
+
+    private Deque<Consumer<ShardReplicas>> takeAll() {
+        Deque<Consumer<ShardReplicas>> writes = new ArrayDeque<>();
+        for (Chain chain = newest.getAndSet(NoWrites.OPEN); chain instanceof LaterWrite each; chain = each
+                .earlier())
+            writes.addFirst(each.write());
+        return writes;
     }
 
     boolean isReleased() {

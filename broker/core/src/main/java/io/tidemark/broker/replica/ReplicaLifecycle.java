@@ -218,10 +218,8 @@ final class ReplicaLifecycle {
         TopicIdPartition partition = newest.partition();
         slots.put(partition.topicPartition(), new ReplicaSlot.Open(open, newest));
         LeadershipListener leadershipListener = watches.get(partition.topic());
-        if (leadershipListener != null) {
+        if (leadershipListener != null)
             open.onLeadershipChange(() -> leadershipListener.changed(open));
-            open.departure().pin();
-        }
         periodic.add(open);
         open.throttle(newest.throttled());
         open.assign(newest.registration());
@@ -271,14 +269,17 @@ final class ReplicaLifecycle {
     /** Serves a detached replica, which the placement must have on this shard by now. */
     void attach(MigratingReplica replica) {
         shard.requireOwner(this);
-        if (stopping != null)
+        if (stopping != null) {
+            replica.state().abandon();
             return;
+        }
         TopicIdPartition id = replica.newest().partition();
         PartitionLog log = replica.state().log();
         try {
             storage.takeOver(id.topicPartition(), log);
         } catch (LogOfflineException e) {
             notOpened(id, e);
+            replica.state().abandon();
             return;
         }
         Partition partition = new Partition(context, id, replica.newest().originalName(), log,

@@ -22,10 +22,11 @@ import org.slf4j.LoggerFactory;
  *   <li>The target changes the placement, attaches the replica, and runs the deferred writes.
  * </ol>
  *
- * <p>If the second step takes too long, or the metadata changes, the replica stays and the source runs the writes.
+ * <p>If the first two steps take too long, or the metadata changes, the replica stays and the source runs the writes.
+ * Requests for the state beside a replica, such as its coordinator, count as writes.
  */
 public final class ReplicaMigration {
-    /** How long the source waits for the writes that it has. */
+    /** How long the source waits for the earlier writes to arrive and to be answered. */
     static final long MAX_DRAIN_MS = 1_000;
     private static final long POLL_MS = 1;
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMigration.class);
@@ -42,6 +43,9 @@ public final class ReplicaMigration {
     private final long startMs;
     private final DeferredWrites writes = new DeferredWrites();
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.DRAINING);
+
+    /** Whether the source still waits for the threads that route writes. Owned by the source. */
+    private boolean isRouting = true;
 
     /** Written by the source before the phase becomes DEPARTED, and taken by the target. */
     private ReplicaLifecycle.@Nullable MigratingReplica inTransit;
@@ -80,8 +84,17 @@ public final class ReplicaMigration {
     }
 
     void begin(List<Shard> routers) {
-        Countdown routing = new Countdown(routers.size(), () -> source.shard().execute(this::drain));
+        source.shard().schedule(MAX_DRAIN_MS, () -> endRouting(() -> writes.releaseBehindQueueOf(source)));
+        Countdown routing = new Countdown(routers.size(),
+                () -> source.shard().execute(() -> endRouting(this::drain)));
         routers.forEach(each -> each.execute(routing::countDown));
+    }
+
+    private void endRouting(Runnable next) {
+        if (!isRouting)
+            return;
+        isRouting = false;
+        next.run();
     }
 
     /** Decides the outcome at once: the caller's next task for the shard of the placement finds the replica there. */
@@ -93,14 +106,23 @@ public final class ReplicaMigration {
     }
 
     private void drain() {
-        if (!(source.find(partition) instanceof ShardReplicas.PartitionLookup.Hosted(Partition replica))
-                || !replica.departure().isPossible() || phase.get() == Phase.CANCELLED
-                || elapsedMs() > MAX_DRAIN_MS)
+        if (source.find(partition) instanceof ShardReplicas.PartitionLookup.Hosted(Partition replica))
+            drain(replica);
+        else
             writes.releaseOn(source);
-        else if (replica.departure().isReady())
+    }
+
+    private void drain(Partition replica) {
+        boolean mayLeave = replica.departure().isPossible() && phase.get() != Phase.CANCELLED
+                && elapsedMs() <= MAX_DRAIN_MS;
+        boolean isWaiting = mayLeave && !replica.departure().isReady();
+        replica.departure().setLeaving(isWaiting);
+        if (isWaiting)
+            source.shard().schedule(POLL_MS, () -> drain(replica));
+        else if (mayLeave)
             depart(replica);
         else
-            source.shard().schedule(POLL_MS, this::drain);
+            writes.releaseOn(source);
     }
 
     private void depart(Partition replica) {

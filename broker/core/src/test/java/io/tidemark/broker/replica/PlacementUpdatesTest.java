@@ -13,11 +13,13 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.partition.CompanionTable;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.DamageListener;
@@ -247,6 +249,64 @@ class PlacementUpdatesTest {
         standby.resume();
         scheduler.runForMs(100, 100_000);
         assertThat(shardServing(FIRST)).isEqualTo((source + 1) % SHARDS);
+    }
+
+    @Test
+    void aRouterThatHangsDelaysWritesOnlyForALimitedTime() {
+        int source = createWithARecord();
+        SimulatedProcess standby = scheduler.process("standby");
+        host.migrations().addRouter(standby.shard("standby"));
+        standby.pause();
+
+        List<ShardReplicas> written = migrateWithAWrite(ReplicaMigration.MAX_DRAIN_MS + 10);
+        assertThat(written).containsExactly(host.shards().get(source));
+
+        standby.resume();
+        scheduler.runForMs(100, 100_000);
+        assertThat(written).hasSize(1);
+        assertThat(shardServing(FIRST)).isEqualTo(source);
+    }
+
+    @Test
+    void stateBesideAReplicaArrivesBeforeItsRequestsAndItsTimersFollow() {
+        int source = createWithARecord();
+        Shard target = shards.get((source + 1) % SHARDS);
+        CompanionTable<String, String> table = new CompanionTable<>();
+        List<String> events = new ArrayList<>();
+        onReplica(ORDERS, replica -> {
+            table.put(replica.replicaShard(), "key", "state");
+            replica.replicaShard().schedule(50, () -> events.add("timer on the target: " + target.inShard()));
+        });
+
+        migrateWithAWrite(0);
+        host.migrations().dispatch(ORDERS, on -> events.add("found " + table.on(on.shard())), () -> {});
+        scheduler.runForMs(100, 100_000);
+
+        assertThat(events).containsExactly("found {key=state}", "timer on the target: true");
+        assertThat(table.on(shards.get(source))).isEmpty();
+    }
+
+    @Test
+    void aRequestThatWaitsForAMigrationStillCancelsItsTimeout() {
+        createWithARecord();
+        List<String> events = new ArrayList<>();
+        List<Shard.Timer> timeouts = new ArrayList<>();
+        onReplica(ORDERS, replica -> {
+            replica.departure().writeArrived();
+            timeouts.add(replica.replicaShard().schedule(50, () -> events.add("expired")));
+        });
+        migrateWithAWrite(10);
+
+        host.migrations().dispatch(ORDERS, _ -> {
+            timeouts.getFirst().cancel();
+            events.add("heartbeat");
+        }, () -> {});
+        scheduler.runForMs(100, 100_000);
+        onReplica(ORDERS, replica -> replica.departure().writeAnswered());
+        scheduler.runForMs(100, 100_000);
+
+        assertThat(events).containsExactly("heartbeat");
+        assertThat(host.migrations().count()).isOne();
     }
 
     private int createWithARecord() {

@@ -44,7 +44,7 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
                 1_000 + random.nextInt(10_000));
     }
 
-    ClusterSeed withShards(int count) {
+    public ClusterSeed withShards(int count) {
         return new ClusterSeed(seed, brokers, partitions, replicas, minInsync, flushAll, count, chaosMs,
                 ioDelayMs, lagMs, latency, lostOneIn, doubledOneIn, segmentMs, retentionBytes);
     }

@@ -138,7 +138,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             if (registration.isLedBy(context.brokerId()))
                 beginLeading(registration, replica.tier());
             else
-                follow(registration);
+                follow(registration, replica.leaderHighWatermark());
         });
     }
 
@@ -154,7 +154,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             if (leads)
                 lead(next);
             else
-                follow(next);
+                follow(next, Follower.UNREPORTED);
             pending.fetches().wake();
         }
     }
@@ -184,10 +184,11 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
         listener.run();
     }
 
-    private void follow(PartitionRegistration next) {
+    private void follow(PartitionRegistration next, long leaderHighWatermark) {
         leave();
         pending.failWrites(Errors.NOT_LEADER_OR_FOLLOWER);
-        Follower follower = new Follower(context.brokerId(), local, pending.fetches(), trimming, next);
+        Follower follower = new Follower(context.brokerId(), local, pending.fetches(), trimming, next,
+                leaderHighWatermark);
         role = follower;
         listener.run();
         notifyIfReady(follower);

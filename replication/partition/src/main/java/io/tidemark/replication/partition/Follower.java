@@ -29,6 +29,9 @@ final class Follower implements PartitionRole {
     /** How long a follower without room on its disk waits before it checks again, in milliseconds. */
     static final long ROOM_CHECK_MS = 1_000;
 
+    /** Stands for the leader's high watermark before its first report. */
+    static final long UNREPORTED = Long.MAX_VALUE;
+
     /** All followers for which no writer waits are one writer of their disk. */
     private static final Object CATCHING_UP = new Object();
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
@@ -39,11 +42,8 @@ final class Follower implements PartitionRole {
     private final LogTrimming trimming;
     private PartitionRegistration registration;
 
-    /**
-     * The high watermark that the leader reported last in this epoch; before the first report, the greatest possible
-     * value.
-     */
-    private long leaderHighWatermark = Long.MAX_VALUE;
+    /** The high watermark that the leader reported last in this epoch. */
+    private long leaderHighWatermark;
 
     /** The response whose batches are staged, until the end of the turn. */
     private @Nullable LeaderResponse staged;
@@ -51,12 +51,13 @@ final class Follower implements PartitionRole {
     private boolean isWaitingForStore;
 
     Follower(int brokerId, LocalReplica local, PendingFetches pendingFetches, LogTrimming trimming,
-            PartitionRegistration registration) {
+            PartitionRegistration registration, long leaderHighWatermark) {
         this.brokerId = brokerId;
         this.local = local;
         this.pendingFetches = pendingFetches;
         this.trimming = trimming;
         this.registration = registration;
+        this.leaderHighWatermark = leaderHighWatermark;
         local.log().removeEmptyEpochs();
         local.flushIfDue();
     }
@@ -67,6 +68,10 @@ final class Follower implements PartitionRole {
 
     PartitionRegistration registration() {
         return registration;
+    }
+
+    long leaderHighWatermark() {
+        return leaderHighWatermark;
     }
 
     void update(PartitionRegistration later) {
@@ -85,7 +90,7 @@ final class Follower implements PartitionRole {
 
     /** Returns whether it lacks committed records. Until the leader has reported any, only the ISR can tell. */
     boolean isBehind() {
-        return leaderHighWatermark == Long.MAX_VALUE ? !registration.isr().contains(brokerId)
+        return leaderHighWatermark == UNREPORTED ? !registration.isr().contains(brokerId)
                 : local.log().logEndOffset() < leaderHighWatermark;
     }
 
@@ -132,7 +137,7 @@ final class Follower implements PartitionRole {
      */
     private long unverifiedOffset() {
         Mirroring mirroring = registration.mirroring();
-        if (mirroring == null || leaderHighWatermark != Long.MAX_VALUE)
+        if (mirroring == null || leaderHighWatermark != UNREPORTED)
             return FetchReader.Follower.ALL_VERIFIED;
         PartitionLog log = local.log();
         boolean isCompacted = mirroring.countsAsCompacted() || log.config().compaction().isOn();

@@ -50,6 +50,9 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** Whether it is ending. A writer that gets its response meanwhile may append again at once. */
     private boolean isEnding;
 
+    /** Whether its mirror has asked the controllers for a change that ends this epoch. */
+    private boolean isAwaitingNextEpoch;
+
     /**
      * @param pending may hold requests that wait since an earlier epoch in which this broker led
      * @param retention applies the retention of the log, unless a job holds it
@@ -126,7 +129,12 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Returns whether it commits, and waits for nothing but the fetches of its followers. */
     boolean isSteady() {
-        return isCommitting() && isr.isSettled() && deletes.isIdle() && tiering.isIdle();
+        return isCommitting() && isr.isSettled() && deletes.isIdle() && tiering.isIdle()
+                && !isAwaitingNextEpoch;
+    }
+
+    void awaitNextEpoch() {
+        isAwaitingNextEpoch = true;
     }
 
     boolean isAwaitingTransfers() {

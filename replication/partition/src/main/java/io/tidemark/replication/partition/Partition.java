@@ -280,6 +280,16 @@ public final class Partition {
         return traffic.takeWork();
     }
 
+    /** Adds a request that a feature has served on this shard to {@link #takeWork}. */
+    public void countRequest() {
+        traffic.countRequest();
+    }
+
+    /** Returns the shard for state that migrates with this replica. Called on the shard. */
+    public ReplicaShard replicaShard() {
+        return departure.companionsOf(this);
+    }
+
     /** Decides when this replica may leave its shard. */
     public ReplicaDeparture departure() {
         return departure;
@@ -293,10 +303,11 @@ public final class Partition {
         return replica;
     }
 
-    /** Takes the role of the replica whose log this one was created with. Called before the first {@link #assign}. */
+    /** Takes the role and companions of the replica whose log this one has. Called before the first {@link #assign}. */
     public void continueFrom(DetachedReplica replica) {
         context.shard().requireOwner(this);
         role.continueFrom(replica);
+        departure.continueFrom(replica, this);
     }
 
     // ---- writing
@@ -338,7 +349,7 @@ public final class Partition {
     /** The side of this replica that its mirror uses; null unless it leads a read-only partition. */
     public @Nullable LeaderMirroring mirroring() {
         return role.get() instanceof Leader leader && leader.registration().isReadOnly()
-                ? new LeaderMirroring(local, role, jobs, leader) : null;
+                ? new LeaderMirroring(local, role, jobs, leader, departure) : null;
     }
 
     // ---- reading

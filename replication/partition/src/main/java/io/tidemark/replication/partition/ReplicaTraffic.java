@@ -52,6 +52,10 @@ final class ReplicaTraffic {
         return taken;
     }
 
+    void countRequest() {
+        addWork(0);
+    }
+
     private void addWork(long bytes) {
         work += REQUEST_WORK + bytes;
     }

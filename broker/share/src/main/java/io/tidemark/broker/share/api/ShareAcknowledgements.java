@@ -1,7 +1,6 @@
 package io.tidemark.broker.share.api;
 
 import io.tidemark.broker.api.FanOut;
-import io.tidemark.broker.share.partition.ShardSharePartitions;
 import io.tidemark.broker.share.partition.SharePartitions;
 import java.util.HashMap;
 import java.util.List;
@@ -41,9 +40,8 @@ record ShareAcknowledgements(SharePartitions partitions) {
             callback.accept(Errors.NOT_LEADER_OR_FOLLOWER);
             return;
         }
-        ShardSharePartitions on = partitions.of(found);
-        on.shard().dispatch(
-                () -> on.acknowledge(requested.partition().groupId(), session, found, requested.all(),
+        partitions.dispatch(found,
+                on -> on.acknowledge(requested.partition().groupId(), session, found, requested.all(),
                         callback),
                 () -> callback.accept(Errors.REQUEST_TIMED_OUT));
     }

@@ -5,6 +5,8 @@ import io.tidemark.replication.fetch.OffsetLookup;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaCompanion;
+import io.tidemark.replication.partition.ReplicaShard;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
@@ -20,8 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log of a partition that this broker leads. Owned by the shard. */
-final class LeaderLog implements SourceLog, PendingFetch {
+/** The log of a partition that this broker leads. Owned by its shard, and migrates with it. */
+final class LeaderLog implements SourceLog, PendingFetch, ReplicaCompanion {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLog.class);
 
     /** How often to look for changes if the partition has too many readers to tell this one. */
@@ -36,21 +38,21 @@ final class LeaderLog implements SourceLog, PendingFetch {
     /** How long a lookup by time waits for records that are being loaded, downloaded or repaired. */
     private static final int LOOKUP_TIMEOUT_MS = 30_000;
 
-    private final Partition partition;
-    private final Shard shard;
+    private final ReplicaShard shard;
     private final int leaderEpoch;
     private final ClusterMetadata cluster;
+    private Partition partition;
+    private Shard.Timer poll = () -> {};
     private Runnable listener = () -> {};
     private boolean isWatched;
     private boolean isCallScheduled;
     private boolean isClosed;
 
-    LeaderLog(Partition partition, int leaderEpoch, Shard shard, ClusterMetadata cluster) {
+    LeaderLog(Partition partition, int leaderEpoch, ClusterMetadata cluster) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
-        this.shard = shard;
+        this.shard = partition.replicaShard();
         this.cluster = cluster;
-        partition.departure().pin();
     }
 
     @Override
@@ -140,7 +142,11 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     @Override
     public void find(OffsetQuery query, Consumer<FoundOffset> callback) {
-        new OffsetLookup(shard, partition, query, LOOKUP_TIMEOUT_MS, callback).start();
+        partition.departure().pin();
+        new OffsetLookup(partition.shard(), partition, query, LOOKUP_TIMEOUT_MS, found -> {
+            partition.departure().unpin();
+            callback.accept(found);
+        }).start();
     }
 
     // ---- changes
@@ -148,6 +154,7 @@ final class LeaderLog implements SourceLog, PendingFetch {
     @Override
     public void listen(Runnable newListener) {
         listener = newListener;
+        shard.add(this);
         watch();
     }
 
@@ -156,11 +163,29 @@ final class LeaderLog implements SourceLog, PendingFetch {
             return;
         isWatched = partition.addPendingFetch(this);
         if (!isWatched)
-            shard.schedule(POLL_MS, () -> {
-                if (!isClosed)
-                    listener.run();
+            poll = shard.schedule(POLL_MS, () -> {
+                listener.run();
                 watch();
             });
+    }
+
+    private void unwatch() {
+        poll.cancel();
+        if (isWatched)
+            partition.removePendingFetch(this);
+    }
+
+    @Override
+    public void leaving(Partition replica) {
+        unwatch();
+    }
+
+    /** Wakes the fetches that wait, which then find the new shard. */
+    @Override
+    public void arrived(Partition replica) {
+        partition = replica;
+        watch();
+        wake();
     }
 
     @Override
@@ -177,10 +202,8 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     @Override
     public void close() {
-        if (!isClosed)
-            partition.departure().unpin();
         isClosed = true;
-        if (isWatched)
-            partition.removePendingFetch(this);
+        shard.remove(this);
+        unwatch();
     }
 }

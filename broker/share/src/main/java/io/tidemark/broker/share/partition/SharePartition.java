@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *      +--+ the state cannot be read now
  * </pre>
  *
- * <p>Owned by the shard.
+ * <p>Owned by the shard of its ports, which follows the partition when that migrates.
  */
 final class SharePartition {
     private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
@@ -47,7 +47,7 @@ final class SharePartition {
     private static final int RUNS_PER_STEP = 16;
     private static final int STEP_BYTES = RUNS_PER_STEP * 150;
 
-    /** What all share partitions of a shard use. */
+    /** What a share partition uses. */
     record Ports(Shard shard, Clock clock, Randomness randomness, ShareStateStore store,
             DeadLetters deadLetters, ShareGroupRules rules, MemoryBudget budget) {
         /** Returns the monotonic time. */

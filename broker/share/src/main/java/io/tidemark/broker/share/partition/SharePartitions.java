@@ -4,6 +4,7 @@ import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ReplicaMigrations;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
@@ -13,10 +14,11 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Randomness;
-import java.util.ArrayList;
+import io.tidemark.replication.partition.CompanionTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -40,10 +42,12 @@ public final class SharePartitions {
         this.host = host;
         this.images = images;
         configs = new ShareGroupConfigs(images, deadLetters);
+        CompanionTable<SharePartitionId, SharePartition> table = new CompanionTable<>();
         for (ShardReplicas each : host.shards())
-            byShard.put(each, new ShardSharePartitions(each, images,
-                    new SharePartition.Ports(each.shard(), clock, randomness, store, deadLetters, configs,
-                            budget)));
+            byShard.put(each, new ShardSharePartitions(each, host.migrations(), images,
+                    shard -> new SharePartition.Ports(shard, clock, randomness, store, deadLetters, configs,
+                            budget),
+                    table));
     }
 
     /** Returns a partition with its topic's name; null if this broker does not know it. */
@@ -78,12 +82,18 @@ public final class SharePartitions {
         return images.isReplacedWhileStuck();
     }
 
-    /** Returns the share partitions of the shard that owns a partition. */
+    /** Returns the share partitions of the shard that owns a partition. That may change at any time. */
     public ShardSharePartitions of(TopicIdPartition partition) {
-        ShardSharePartitions found = byShard.get(host.of(partition.topicPartition()));
-        if (found == null)
-            throw new IllegalStateException("no shard for " + partition);
-        return found;
+        return of(host.of(partition.topicPartition()));
+    }
+
+    private ShardSharePartitions of(ShardReplicas replicas) {
+        return Objects.requireNonNull(byShard.get(replicas));
+    }
+
+    /** Runs a task on the shard that owns a partition; see {@link ReplicaMigrations#dispatch}. */
+    public void dispatch(TopicIdPartition partition, Consumer<ShardSharePartitions> task, Runnable rejected) {
+        host.migrations().dispatch(partition.topicPartition(), on -> task.accept(of(on)), rejected);
     }
 
     /** Takes back what a session has of partitions, since it has ended or may not read them. */
@@ -96,19 +106,16 @@ public final class SharePartitions {
         forEachOpen(forgotten, each -> each.stopReading(session));
     }
 
-    /** Runs an action for share partitions of one group, each on its shard. */
+    /** Runs an action for share partitions, each on its shard. */
     private void forEachOpen(List<SharePartitionId> ids, Consumer<SharePartition> action) {
-        Map<ShardSharePartitions, List<TopicIdPartition>> parts = new HashMap<>();
         for (SharePartitionId each : ids) {
             TopicIdPartition found = find(each);
             // What was in flight of a deleted topic is gone with its log.
             if (found != null)
-                parts.computeIfAbsent(of(found), _ -> new ArrayList<>()).add(found);
-        }
-        parts.forEach((on, partitions) -> on.shard()
-                .dispatch(() -> on.forEachOpen(ids.getFirst().groupId(), partitions, action), () -> {
+                dispatch(found, on -> on.forEachOpen(each.groupId(), List.of(found), action), () -> {
                     // The broker is stopping, or overloaded: the locks expire.
-                }));
+                });
+        }
     }
 
     /** Returns how long consumers of a group may keep records. */

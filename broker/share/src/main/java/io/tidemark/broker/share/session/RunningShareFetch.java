@@ -39,17 +39,22 @@ public final class RunningShareFetch {
     }
 
     private final Shard shard;
+    private final SharePartitions partitions;
     private final ShareSession session;
+    private final List<TopicIdPartition> wanted;
     private final Limits limits;
     private final Consumer<Map<TopicIdPartition, TakenRecords>> callback;
     private final Map<ShardSharePartitions, List<TopicIdPartition>> parts = new LinkedHashMap<>();
     private final Map<TopicIdPartition, TakenRecords> taken = new LinkedHashMap<>();
     private final Runnable waker = this::wake;
+    private final Runnable regrouper = this::regroup;
     private Runnable whenDone = () -> {};
     private Shard.Timer timer = () -> {};
     private State state = State.WAITING;
     private boolean isWoken;
     private boolean isLast;
+    /** Whether the next round must sort the partitions by their shards: at first, and after one has migrated. */
+    private boolean isUngrouped = true;
 
     /** Whether this round has found that the session holds no records. */
     private boolean allowsLastDelivery;
@@ -67,16 +72,16 @@ public final class RunningShareFetch {
             List<TopicIdPartition> wanted, Limits limits,
             Consumer<Map<TopicIdPartition, TakenRecords>> callback) {
         this.shard = session.shard();
+        this.partitions = partitions;
         this.session = session;
+        this.wanted = wanted;
         this.limits = limits;
         this.callback = callback;
-        for (TopicIdPartition each : wanted)
-            parts.computeIfAbsent(partitions.of(each), _ -> new ArrayList<>()).add(each);
     }
 
     void begin(Runnable newWhenDone) {
         whenDone = newWhenDone;
-        isLast = limits.maxWaitMs() <= 0 || parts.isEmpty();
+        isLast = limits.maxWaitMs() <= 0 || wanted.isEmpty();
         if (!isLast)
             timer = shard.schedule(limits.maxWaitMs(), this::answerNow);
         session.onFetchBegun(this);
@@ -109,6 +114,14 @@ public final class RunningShareFetch {
         }
     }
 
+    /** Called on any shard. */
+    private void regroup() {
+        dispatch(() -> {
+            isUngrouped = true;
+            again();
+        });
+    }
+
     void again() {
         isWoken = true;
         if (state == State.WAITING)
@@ -121,11 +134,20 @@ public final class RunningShareFetch {
         state = State.ASKING;
         isWoken = false;
         allowsLastDelivery = false;
+        if (isUngrouped)
+            group();
         List<ShardSharePartitions> shards = List.copyOf(parts.keySet());
         if (session.expectsLastDelivery())
             collectHoldings(shards, 0, SessionHoldings.NONE);
         else
             ask(shards, 0, isLast);
+    }
+
+    private void group() {
+        isUngrouped = false;
+        parts.clear();
+        for (TopicIdPartition each : wanted)
+            parts.computeIfAbsent(partitions.of(each), _ -> new ArrayList<>()).add(each);
     }
 
     private void collectHoldings(List<ShardSharePartitions> shards, int index, SessionHoldings earlier) {
@@ -136,9 +158,10 @@ public final class RunningShareFetch {
             return;
         }
         ShardSharePartitions on = shards.get(index);
-        List<TopicIdPartition> partitions = parts.getOrDefault(on, List.of());
+        List<TopicIdPartition> ofShard = parts.getOrDefault(on, List.of());
         on.shard().dispatch(() -> {
-            SessionHoldings all = earlier.plus(on.holdings(session.groupId(), session.id(), partitions));
+            SessionHoldings all = earlier
+                    .plus(on.holdings(session.groupId(), session.id(), ofShard, regrouper));
             shard.dispatch(() -> collectHoldings(shards, index + 1, all), () -> {
                 // The session's shard is closed.
             });
@@ -167,7 +190,7 @@ public final class RunningShareFetch {
         on.shard().dispatch(() -> {
             Map<TopicIdPartition, TakenRecords> found = on.take(part);
             if (found.isEmpty() && !isLastRound)
-                on.awaitMore(part, waker);
+                on.awaitMore(part, waker, regrouper);
             shard.dispatch(() -> found(found, shards, index, isLastRound), () -> {
                 // The session's shard is closed: the session's end releases the records.
             });

@@ -19,7 +19,7 @@ class ColdLeaderLogTest {
     private static final int RECORDS = 20;
 
     private final OneReplica it = new OneReplica(LogConfig.DEFAULT, 1);
-    private final LeaderLog log = new LeaderLog(it.partition, 1, it.shard, it);
+    private final LeaderLog log = new LeaderLog(it.partition, 1, it);
     private final long startMs = it.scheduler.clock().wallMs();
 
     @BeforeEach

@@ -14,7 +14,7 @@ class LeaderLogTest {
 
     private LeaderLog lead(int leaderEpoch) {
         it.lead(leaderEpoch, 1, 2, 3);
-        return new LeaderLog(it.partition, leaderEpoch, it.process.shard("share groups " + leaderEpoch), it);
+        return new LeaderLog(it.partition, leaderEpoch, it);
     }
 
     private Predecessors predecessors(LeaderLog log) {

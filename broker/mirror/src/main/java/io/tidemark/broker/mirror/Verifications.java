@@ -78,7 +78,8 @@ final class Verifications {
                 running(mirror),
                 id.topicPartition(), policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT),
                 bytes -> copies.throttle(running(mirror).getName(), bytes))) {
-            return new LogComparison(new LocalCopyLog(host, id, copy.getLeaderEpoch(), ResultWaiter.BLOCKING),
+            return new LogComparison(
+                    new LocalCopyLog(broker.replicas(), id, copy.getLeaderEpoch(), ResultWaiter.BLOCKING),
                     source, cleanup,
                     Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KEY, 1, MAX_KEYS)).run();
         }

@@ -74,7 +74,7 @@ public final class ReplicaDeparture {
     public boolean isPossible() {
         boolean isSteady = role.get() instanceof Leader leader ? leader.isSteady()
                 : role.get() instanceof Follower;
-        return isSteady && pins == 0 && !Objects.requireNonNull(role.registration()).isReadOnly() && isLogFree();
+        return isSteady && pins == 0 && isLogFree();
     }
 
     /** An empty log is left alone: with remote storage, it may still have to find out where it begins. */

@@ -4,6 +4,7 @@ import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.mirror.port.SourceConnector;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.mirror.CopyProgress;
@@ -15,6 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Copies the records of all read-only partitions that this broker leads. Safe on any thread, unless noted. */
 public final class MirrorCopies {
@@ -22,13 +24,18 @@ public final class MirrorCopies {
     private final List<ShardCopies> shards;
     private final Map<String, MirrorTraffic> traffic = new ConcurrentHashMap<>();
 
-    public MirrorCopies(ReplicaHost replicas, int brokerId, Clock clock, SourceConnector connector,
+    public MirrorCopies(ReplicaHost replicas, Supplier<ClusterImage> images, int brokerId, Clock clock,
+            SourceConnector connector,
             MirrorController controller) {
         this.clock = clock;
         shards = replicas.shards().stream()
                 .map(each -> new ShardCopies(new CopyContext(each, clock, connector, controller), replicas,
                         brokerId, traffic))
                 .toList();
+        replicas.migrations().addListener(partition -> {
+            if (images.get().mirrors().isReadOnly(partition.topicId()))
+                shards.forEach(each -> each.onMigrated(images));
+        });
     }
 
     /** Applies a change of the metadata. Called on the shard that applies it, after the replicas have got it. */

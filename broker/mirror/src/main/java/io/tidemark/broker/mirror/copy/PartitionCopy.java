@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The copy of a partition during one leader epoch of this cluster. It has a {@link CopySession}, waits for the next
- * one, or waits for the controllers to adjust the partition. Owned by the shard.
+ * The copy of a partition on one shard, during one leader epoch of this cluster. It has a {@link CopySession}, waits
+ * for the next one, or waits for the controllers to adjust the partition. Owned by the shard.
  */
 final class PartitionCopy {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCopy.class);
@@ -41,7 +41,7 @@ final class PartitionCopy {
     private final CopyLag lag;
     private final UncheckedTime uncheckedTime = new UncheckedTime();
 
-    /** The end of what earlier leaders have copied, whose gaps are unknown; 0 if they have copied nothing. */
+    /** The end of what earlier leaders or shards have copied, whose gaps are unknown; 0 if they have copied nothing. */
     private final long inheritedEnd;
 
     /** The end of the last response with a gap in this epoch; 0 if there was none. */
@@ -81,6 +81,11 @@ final class PartitionCopy {
     /** Returns whether the log may be used now. */
     boolean isLeading() {
         return !isClosed && leader.isLeading();
+    }
+
+    /** Returns whether the replica has migrated; a new copy continues on its shard. */
+    boolean hasDeparted() {
+        return leader.hasDeparted();
     }
 
     /** Returns whether nothing has been copied since the log began. */
@@ -224,17 +229,18 @@ final class PartitionCopy {
                 .setPartition(partition().partition())
                 .setLeaderEpoch(assignment.leaderEpoch()).build();
         halt = null;
+        leader.awaitNextEpoch();
         reconnect();
     }
 
     // ---- appending
 
-    /** Returns 0 if more may be fetched; otherwise for how long the disk or the followers have prevented that. */
+    /** Returns 0 if more may be fetched; otherwise for how long the disk, followers or a migration have held it. */
     long heldMs() {
         haveReplicasAgreed = haveReplicasAgreed || leader.doReplicasAgree();
         // A follower may have these offsets from before a compaction, with the same epochs. It must truncate them first.
         boolean mayFetch = (haveReplicasAgreed || !isCompacted()) && leader.hasRoom()
-                && leader.log().highWatermark() >= lastAppendOffset;
+                && leader.log().highWatermark() >= lastAppendOffset && !leader.isLeaving();
         return mayFetch ? 0 : Math.max(1, clock.monotonicMs() - lastAppendMs);
     }
 

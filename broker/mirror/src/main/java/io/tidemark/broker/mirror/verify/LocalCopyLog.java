@@ -1,8 +1,9 @@
 package io.tidemark.broker.mirror.verify;
 
 import io.tidemark.broker.mirror.port.ResultWaiter;
-import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.LeaderMirroring;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.LogRegion;
@@ -20,7 +21,7 @@ import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The copy on this broker, for as long as it leads in one epoch. */
-public record LocalCopyLog(ShardReplicas host, TopicIdPartition id, int leaderEpoch,
+public record LocalCopyLog(ReplicaHost host, TopicIdPartition id, int leaderEpoch,
         ResultWaiter waiter) implements ComparedLog {
     private static final int READ_BYTES = 256 << 10;
     private static final int LOAD_POLL_MS = 5;
@@ -72,13 +73,17 @@ public record LocalCopyLog(ShardReplicas host, TopicIdPartition id, int leaderEp
 
     @Override
     public void pause(long ms) {
-        waiter.pause(host.shard(), ms);
+        waiter.pause(shard(), ms);
+    }
+
+    private Shard shard() {
+        return host.of(id.topicPartition()).shard();
     }
 
     private <T> T onShard(long delayMs, Function<Partition, T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        host.shard().execute(() -> host.shard().schedule(delayMs, () -> {
-            if (!(host.find(id) instanceof PartitionLookup.Hosted(Partition partition))
+        shard().schedule(delayMs, () -> host.migrations().dispatch(id.topicPartition(), on -> {
+            if (!(on.find(id) instanceof PartitionLookup.Hosted(Partition partition))
                     || !isCopying(partition)) {
                 result.completeExceptionally(new IOException("This broker no longer leads the copy."));
             } else {
@@ -86,7 +91,7 @@ public record LocalCopyLog(ShardReplicas host, TopicIdPartition id, int leaderEp
                 if (!result.complete(value) && value instanceof FetchedPartition unread)
                     unread.release();
             }
-        }));
+        }, () -> result.completeExceptionally(new IOException("This broker is overloaded or stopping."))));
         return waiter.await(result);
     }
 

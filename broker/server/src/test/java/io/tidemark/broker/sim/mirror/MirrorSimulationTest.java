@@ -6,6 +6,7 @@ import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogging.class)
 class MirrorSimulationTest {
     private static final int SEEDS = 300;
+    private static final int SEEDS_WITH_MIGRATIONS = 20;
 
     @Test
     void aCopyHasOneHistoryOfItsSourceAndKeepsItsOwnWritesAfterThePromotion() {
@@ -26,6 +28,18 @@ class MirrorSimulationTest {
         System.err.println("mirrors, " + seeds + " seeds: " + counts);
         if (seeds >= SEEDS)
             assertThat(counts).containsOnlyKeys(Situation.values());
+    }
+
+    @Test
+    void aCopyContinuesOnEachShardThatItMigratesTo() {
+        AtomicInteger copies = new AtomicInteger();
+        Seeds.forEach("mirrors", SEEDS_WITH_MIGRATIONS, 1_000,
+                seed -> MirrorWorld.withMigrations(seed, replica -> {
+                    if (replica.mirroring() != null)
+                        copies.incrementAndGet();
+                }).run());
+        System.err.println("migrations of copies: " + copies);
+        assertThat(copies).hasPositiveValue();
     }
 
     @Test

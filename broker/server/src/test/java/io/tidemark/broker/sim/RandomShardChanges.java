@@ -18,6 +18,7 @@ public final class RandomShardChanges {
     private final Shard timer;
     private final SeededRandomness random;
     private final Set<ClusterBroker.Incarnation> watched = new HashSet<>();
+    private boolean isStopped;
 
     private RandomShardChanges(ClusterWorld world, Consumer<Partition> onMigrated) {
         this.world = world;
@@ -27,15 +28,21 @@ public final class RandomShardChanges {
     }
 
     /** Starts the migrations, and passes on each replica that has arrived on another shard. */
-    public static void begin(ClusterWorld world, Consumer<Partition> onMigrated) {
-        new RandomShardChanges(world, onMigrated).migrateOne();
+    public static RandomShardChanges begin(ClusterWorld world, Consumer<Partition> onMigrated) {
+        RandomShardChanges changes = new RandomShardChanges(world, onMigrated);
+        changes.migrateOne();
+        return changes;
+    }
+
+    public void stop() {
+        isStopped = true;
     }
 
     private void migrateOne() {
         timer.schedule(random.nextInt(MAX_PAUSE_MS), this::migrateOne);
         ClusterBroker.Incarnation process = world.broker(random.nextInt(world.brokers().size()))
                 .incarnation();
-        if (process == null || world.partitions.isEmpty())
+        if (isStopped || process == null || world.partitions.isEmpty())
             return;
         TopicIdPartition partition = world.partitions.get(random.nextInt(world.partitions.size())).id();
         int target = random.nextInt(process.shards.size());

@@ -43,6 +43,12 @@ class MirrorSimulationTest {
     }
 
     @Test
+    void aCopyCatchesUpOnTheShardWhereItStays() {
+        LongStream.range(0, SEEDS).filter(seed -> !MirrorSeed.of(seed).hasDeletions()).limit(4)
+                .forEach(seed -> assertThat(MirrorWorld.catchesUpAfterMigrations(seed)).isTrue());
+    }
+
+    @Test
     void aProtectedCopyDoesNotFollowTheDeletesOfItsSource() {
         long seed = LongStream.range(0, SEEDS).mapToObj(MirrorSeed::of)
                 .filter(each -> each.followsDeletes() && each.hasDeletions() && !each.isUnclean())

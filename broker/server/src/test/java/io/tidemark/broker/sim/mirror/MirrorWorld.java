@@ -74,6 +74,17 @@ final class MirrorWorld {
         return world;
     }
 
+    /** Lets the copy migrate for a while without faults, and returns whether it catches up on its last shard. */
+    static boolean catchesUpAfterMigrations(long number) {
+        MirrorWorld world = new MirrorWorld(number, cluster -> cluster.withShards(3));
+        world.begin();
+        RandomShardChanges changes = RandomShardChanges.begin(world.second.cluster, _ -> {});
+        world.runFor(STALE_MS);
+        changes.stop();
+        world.runFor(MAX_FAULT_PAUSE_MS);
+        return world.settle();
+    }
+
     /** Runs the seed, and returns how often each situation has occurred. */
     Map<Situation, Long> run() {
         begin();

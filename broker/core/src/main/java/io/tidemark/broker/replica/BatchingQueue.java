@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The logs that wait for an I/O thread to open or delete them, from all shards. Each has a task of its own. A task that
- * finds others waiting takes them along, so that they share their syncs. Holds at most one entry for each replica.
+ * The logs that wait for an I/O thread to delete them, from all shards. Each has a task of its own. A task that
+ * finds many others waiting takes them along, so that they share their syncs. Holds at most one entry for each replica.
  * Lock-free, and safe on any thread.
  *
  * @param <T> describes a log
@@ -20,18 +20,16 @@ final class BatchingQueue<T> {
 
     private record Waiting<T>(T log, Runnable work, AtomicBoolean isTaken) {}
 
-    private final int smallBatchSize;
-    private final int minLargeBatchSize;
+    private final int minBatchSize;
     private final Consumer<List<T>> sharedWork;
     private final Queue<Waiting<T>> waiting = new ConcurrentLinkedQueue<>();
 
     /**
-     * @param smallBatchSize the most logs that a task takes while fewer than {@code minLargeBatchSize} wait
+     * @param minBatchSize while fewer logs wait, each task takes only its own
      * @param sharedWork runs before the work of each log, if a task has taken several
      */
-    BatchingQueue(int smallBatchSize, int minLargeBatchSize, Consumer<List<T>> sharedWork) {
-        this.smallBatchSize = smallBatchSize;
-        this.minLargeBatchSize = minLargeBatchSize;
+    BatchingQueue(int minBatchSize, Consumer<List<T>> sharedWork) {
+        this.minBatchSize = minBatchSize;
         this.sharedWork = sharedWork;
     }
 
@@ -69,10 +67,10 @@ final class BatchingQueue<T> {
         return batch;
     }
 
-    /** Leaves no rest that is too small for a large batch of its own. */
+    /** Leaves no rest that is too small for a batch of its own. */
     private int batchSize(int count) {
-        if (count < minLargeBatchSize)
-            return smallBatchSize;
-        return count - BATCH_SIZE < minLargeBatchSize ? count : BATCH_SIZE;
+        if (count < minBatchSize)
+            return 1;
+        return count - BATCH_SIZE < minBatchSize ? count : BATCH_SIZE;
     }
 }

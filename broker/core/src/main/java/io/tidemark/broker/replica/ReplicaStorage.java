@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,24 +46,23 @@ final class ReplicaStorage {
             Consumer<LogOfflineException> failed) {
         TopicPartition key = partition.topicPartition();
         LogDirectory preferredDirectory = preferred.take(key);
-        var wanted = new LogStore.NewLog(key, partition.topicId(), preferredDirectory);
         queues.pendingOpenings().begin(key);
-        context.onIo(queues.openings().add(wanted, () -> {
+        context.onIo(() -> {
             try {
-                PartitionLog log = create(wanted);
+                PartitionLog log = create(partition, preferredDirectory);
                 LogDirectory directory = Objects.requireNonNull(store.directoryOf(key));
                 openedLogs.execute(() -> opened.accept(log, directory));
             } catch (LogOfflineException e) {
                 context.shard().execute(() -> failed.accept(e));
             }
-        }));
+        });
     }
 
-    private PartitionLog create(LogStore.NewLog wanted) {
+    private PartitionLog create(TopicIdPartition partition, @Nullable LogDirectory preferredDirectory) {
         try {
-            return store.create(wanted.partition(), wanted.topicId(), wanted.preferred());
+            return store.create(partition.topicPartition(), partition.topicId(), preferredDirectory);
         } finally {
-            queues.pendingOpenings().end(wanted.partition());
+            queues.pendingOpenings().end(partition.topicPartition());
         }
     }
 

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class BatchingQueueTest {
     private final List<List<Integer>> batches = new ArrayList<>();
     private final List<Integer> done = new ArrayList<>();
-    private final BatchingQueue<Integer> queue = new BatchingQueue<>(2, 6, batches::add);
+    private final BatchingQueue<Integer> queue = new BatchingQueue<>(6, batches::add);
 
     @Test
-    void fewLogsAreSplitIntoSmallBatches() {
+    void fewLogsShareNoWork() {
         add(5).forEach(Runnable::run);
-        assertThat(batches).containsExactly(List.of(0, 1), List.of(2, 3));
+        assertThat(batches).isEmpty();
         assertThat(done).containsExactly(0, 1, 2, 3, 4);
     }
 

@@ -152,22 +152,22 @@ class ShardReplicasTest {
     }
 
     @Test
-    void manyNewLogsOpenTogetherAndEvenlyInAllDirectories() {
-        List<TopicIdPartition> partitions = IntStream.range(0, 2 * store.minBulkSize())
+    void newLogsAreSpreadEvenlyOverAllDirectories() {
+        List<TopicIdPartition> partitions = IntStream.range(0, 6)
                 .mapToObj(number -> new TopicIdPartition(EARLIER.topicId(), number, "t")).toList();
         partitions.forEach(this::assign);
-        passMs(2 * IO_MS);
+        passMs(1_000);
         assertThat(partitions).allMatch(each -> find(each) instanceof Hosted);
-        assertThat(store.directories()).allMatch(each -> each.logCount() == store.minBulkSize());
+        assertThat(store.directories()).allMatch(each -> each.logCount() == 3);
     }
 
     @Test
-    void manyNewLogsOpenInAnotherDirectoryIfOneCannotBeSynced() {
-        List<TopicIdPartition> partitions = IntStream.range(0, store.minBulkSize())
+    void newLogsOpenInAnotherDirectoryIfOneFails() {
+        List<TopicIdPartition> partitions = IntStream.range(0, 6)
                 .mapToObj(number -> new TopicIdPartition(EARLIER.topicId(), number, "t")).toList();
-        disk.faults().failNext(DiskOperation.SYNC_FILE_SYSTEM, A);
+        disk.faults().failNext(DiskOperation.CREATE_DIRECTORY, A);
         partitions.forEach(this::assign);
-        passMs(2 * IO_MS);
+        passMs(1_000);
         assertThat(partitions).allMatch(each -> find(each) instanceof Hosted);
         assertThat(store.directories()).extracting(LogDirectory::logCount).containsExactly(0,
                 partitions.size());

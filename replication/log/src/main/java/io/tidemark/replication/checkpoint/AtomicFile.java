@@ -40,7 +40,7 @@ public record AtomicFile(Disk disk, Path path) {
     }
 
     /**
-     * As {@link #write}, without syncing anything, for many files at once. Until the file system is synced, a power
+     * As {@link #write}, without syncing anything. Until the file or its file system is synced, a power
      * failure may leave any part of the content, so the reader must be able to detect a partial one.
      */
     public void writeUnsynced(ByteBuffer content) throws IOException {
@@ -48,20 +48,7 @@ public record AtomicFile(Disk disk, Path path) {
         takeName();
     }
 
-    /** As {@link #write}, but the caller syncs the directory. */
-    public void writeUnnamed(String content) throws IOException {
-        write(bytes(content), true);
-        takeName();
-    }
-
-    /**
-     * The first half of a {@link #write} for many files at once: the caller syncs the file system, calls {@link #takeName},
-     * and syncs it again.
-     */
-    public void writeTemporary(String content) throws IOException {
-        writeTemporary(bytes(content));
-    }
-
+    /** The first half of a {@link #write} for many files at once: the caller syncs them and calls {@link #takeName}. */
     public void writeTemporary(ByteBuffer content) throws IOException {
         write(content, false);
     }
@@ -76,13 +63,6 @@ public record AtomicFile(Disk disk, Path path) {
             file.append(content);
             if (isForced)
                 file.force();
-        }
-    }
-
-    /** Syncs what {@link #writeTemporary} has written, for a caller that does not sync the file system. */
-    public void syncTemporary() throws IOException {
-        try (DiskFile file = disk.open(temporary(), Disk.Mode.READ)) {
-            file.force();
         }
     }
 

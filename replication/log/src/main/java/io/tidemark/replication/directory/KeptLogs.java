@@ -154,6 +154,7 @@ public final class KeptLogs {
             retirement.retire();
         boolean isClean = retirement.sync();
         if (!isClean && log.recoveryPoint() < log.logEndOffset()) {
+            log.creation().syncTopicId();
             for (Path segment : segments(log.directory())) {
                 try (DiskFile file = disk.open(segment, Disk.Mode.READ)) {
                     file.force();
@@ -167,7 +168,7 @@ public final class KeptLogs {
 
     /** Returns the size that an open log would have once it is kept. Reads its files, since the log belongs to a shard. */
     public long bytesIfKept(TopicPartition partition, LogDirectory directory) throws IOException {
-        return segmentBytes(directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString()));
+        return segmentBytes(directory.pathOf(partition));
     }
 
     private long segmentBytes(Path log) throws IOException {
@@ -231,7 +232,7 @@ public final class KeptLogs {
             throws IOException {
         Map<TopicPartition, KeptOffsets> offsets = new LinkedHashMap<>();
         for (Map.Entry<TopicPartition, KeptLog> each : returning.entrySet()) {
-            Path place = directory.path().resolve(PartitionDirectoryName.ofLog(each.getKey()).toString());
+            Path place = directory.pathOf(each.getKey());
             if (disk.exists(place))
                 StrayLogs.rename(setup, place, each.getKey(), StrayLogs.ofAnotherTopic(topicId));
             disk.rename(each.getValue().path(), place);

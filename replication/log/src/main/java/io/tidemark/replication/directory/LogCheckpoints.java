@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * nothing. Written by one thread at a time; {@link #areCurrent} is thread-safe.
  */
 final class LogCheckpoints {
+    private final Disk disk;
+    private final Path directory;
     private final Map<TopicPartition, PartitionLog> logs;
     private final Checkpoint logStarts;
     private final List<Checkpoint> all;
@@ -27,6 +29,8 @@ final class LogCheckpoints {
      * @param logs the directory's logs; logs that are added later are included
      */
     LogCheckpoints(Disk disk, Path directory, Map<TopicPartition, PartitionLog> logs) throws IOException {
+        this.disk = disk;
+        this.directory = directory;
         this.logs = logs;
         Checkpoint cleaned = new Checkpoint(file(disk, directory, OffsetCheckpoint.CLEANED_OFFSETS),
                 log -> log.cleanedUpTo() > 0 || log.config().compaction().isOn(), PartitionLog::cleanedUpTo);
@@ -76,6 +80,14 @@ final class LogCheckpoints {
         });
     }
 
+    /** A log start offset must outlive a power failure, so its log must too. */
+    private void syncCreations() throws IOException {
+        for (PartitionLog log : logs.values()) {
+            if (log.logStartOffset() > 0)
+                log.creation().sync();
+        }
+    }
+
     private final class Checkpoint {
         private final OffsetCheckpoint file;
         private final Predicate<PartitionLog> includes;
@@ -120,8 +132,13 @@ final class LogCheckpoints {
 
         void write() throws IOException {
             Map<TopicPartition, Long> offsets = offsets();
-            if (offsets.equals(written))
+            Map<TopicPartition, Long> before = written;
+            if (offsets.equals(before))
                 return;
+            // A start reports a listed log that is missing, so the names of new ones must be on disk first.
+            if (before == null || !before.keySet().containsAll(offsets.keySet()))
+                disk.syncDirectory(directory);
+            syncCreations();
             written = null;
             file.write(offsets);
             written = offsets;

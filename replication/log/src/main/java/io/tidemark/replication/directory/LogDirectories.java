@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +34,8 @@ final class LogDirectories {
     /** The errors of directories that could not be opened. */
     private final List<IOException> unopened = new ArrayList<>();
 
-    /** How many logs are being created in each directory. The maps are never modified. */
-    private final AtomicReference<Map<LogDirectory, Integer>> reserved = new AtomicReference<>(Map.of());
+    /** The directory of each log that is being created. The lists are never modified. */
+    private final AtomicReference<List<LogDirectory>> reserved = new AtomicReference<>(List.of());
 
     /** Whether the broker's epoch is recorded in the directories. */
     private volatile boolean isEpochRecorded;
@@ -96,53 +97,31 @@ final class LogDirectories {
     }
 
     /**
-     * As {@link #reserve(List)}, for one log.
+     * Returns the directory for a new log: the preferred one if it is usable, or else the usable one with the fewest logs.
+     * The log counts for it until {@link #release}, since several threads create those of a topic at the same time.
      *
      * @throws LogOfflineException if no directory is online
      */
-    LogDirectory reserve(LogStore.NewLog log) {
-        return reserve(List.of(log)).keySet().stream().findAny()
-                .orElseThrow(() -> new LogOfflineException(opened.keySet().iterator().next(),
-                        new IOException("all log directories are offline")));
-    }
-
-    /**
-     * Gives each new log its preferred directory, or else the usable one with the fewest logs; none if all are offline.
-     * The logs count for it until {@link #release}, since several threads create those of a topic at the same time.
-     */
-    Map<LogDirectory, List<LogStore.NewLog>> reserve(List<LogStore.NewLog> logs) {
+    LogDirectory reserve(@Nullable LogDirectory preferred) {
         while (true) {
-            Map<LogDirectory, Integer> before = Objects.requireNonNull(reserved.get());
-            Map<LogDirectory, List<LogStore.NewLog>> shares = distribute(logs, before);
-            Map<LogDirectory, Integer> after = new HashMap<>(before);
-            shares.forEach((directory, share) -> after.merge(directory, share.size(), Integer::sum));
+            List<LogDirectory> before = Objects.requireNonNull(reserved.get());
+            LogDirectory chosen = preferring(each -> each.equals(preferred), usable()).stream()
+                    .min(Comparator.comparingInt(each -> each.logCount() + Collections.frequency(before, each)))
+                    .orElseThrow(() -> new LogOfflineException(opened.keySet().iterator().next(),
+                            new IOException("all log directories are offline")));
+            List<LogDirectory> after = new ArrayList<>(before);
+            after.add(chosen);
             if (reserved.compareAndSet(before, after))
-                return shares;
+                return chosen;
         }
     }
 
-    void release(LogDirectory directory, int count) {
+    void release(LogDirectory directory) {
         reserved.updateAndGet(before -> {
-            Map<LogDirectory, Integer> after = new HashMap<>(before);
-            after.merge(directory, -count, Integer::sum);
+            List<LogDirectory> after = new ArrayList<>(before);
+            after.remove(directory);
             return after;
         });
-    }
-
-    private Map<LogDirectory, List<LogStore.NewLog>> distribute(List<LogStore.NewLog> logs,
-            Map<LogDirectory, Integer> reservations) {
-        Map<LogDirectory, List<LogStore.NewLog>> shares = new LinkedHashMap<>();
-        usable().forEach(each -> shares.put(each, new ArrayList<>()));
-        for (LogStore.NewLog log : logs) {
-            shares.entrySet().stream()
-                    .filter(each -> each.getKey().equals(log.preferred())
-                            || !shares.containsKey(log.preferred()))
-                    .min(Comparator.comparingInt(each -> each.getKey().logCount() + each.getValue().size()
-                            + reservations.getOrDefault(each.getKey(), 0)))
-                    .ifPresent(each -> each.getValue().add(log));
-        }
-        shares.values().removeIf(List::isEmpty);
-        return shares;
     }
 
     boolean isCheckpointed() {

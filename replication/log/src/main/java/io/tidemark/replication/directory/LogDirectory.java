@@ -123,6 +123,11 @@ public final class LogDirectory implements AutoCloseable {
         return path;
     }
 
+    /** The directory that a partition's log has here. */
+    Path pathOf(TopicPartition partition) {
+        return path.resolve(PartitionDirectoryName.ofLog(partition).toString());
+    }
+
     /** The free space of its disk. */
     public DiskSpace space() {
         return space;

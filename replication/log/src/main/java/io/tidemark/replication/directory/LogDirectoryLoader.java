@@ -68,6 +68,7 @@ final class LogDirectoryLoader {
     private final LogStore.Setup setup;
     private final LogDirectory directory;
     private final PreviousRun previousRun;
+    private final TornLogs torn;
 
     /** The directories of the unfinished copies that {@link #run} has found. */
     private final Map<Path, TopicPartition> copies = new LinkedHashMap<>();
@@ -85,6 +86,7 @@ final class LogDirectoryLoader {
         this.setup = setup;
         this.directory = directory;
         this.previousRun = directory.previousRun();
+        torn = new TornLogs(setup, directory);
         stop = directory.wasCleanlyStopped() ? new StopRequest() : setup.stop();
     }
 
@@ -99,6 +101,7 @@ final class LogDirectoryLoader {
                 if (entry.isDirectory())
                     classify(entry.name(), partitions);
             }
+            torn.takeFrom(partitions);
             previousRun.retainOnly(partitions);
             exactStarts = previousRun.readExactStarts();
             if (BrokerEpochMarker.isOfEarlierRelease(setup.disk(), directory.path()))
@@ -113,7 +116,7 @@ final class LogDirectoryLoader {
     /** An earlier release keeps the marker when it writes a gap, which a recovery would then take for damage. */
     private void clearGaplessMarkers(List<TopicPartition> partitions) throws IOException {
         for (TopicPartition each : partitions) {
-            Path path = directory.path().resolve(PartitionDirectoryName.ofLog(each).toString());
+            Path path = directory.pathOf(each);
             if (setup.disk().exists(path.resolve(LogMarker.GAPLESS.fileName))) {
                 LogMarker.GAPLESS.clear(setup.disk(), path);
                 setup.disk().syncDirectory(path);
@@ -137,6 +140,16 @@ final class LogDirectoryLoader {
             case FUTURE -> copies.put(directory.path().resolve(name), parsed.topicPartition());
             case STRAY -> LOG.warn("Ignoring the stray log {}; delete it once its records are not needed",
                     directory.path().resolve(name));
+        }
+    }
+
+    /** Renames the {@link TornLogs} that {@link #run} has found. Called when the checkpoints are written. */
+    void setAsideTornLogs() {
+        try {
+            if (directory.failure() == null)
+                torn.setAside();
+        } catch (IOException e) {
+            directory.fail(e);
         }
     }
 
@@ -174,7 +187,7 @@ final class LogDirectoryLoader {
 
     private void open(TopicPartition partition, LogEnvironment environment) {
         try {
-            Path path = directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString());
+            Path path = directory.pathOf(partition);
             ClosedLogState closed = previousRun.takeClosed(partition);
             PartitionLog log = closed == null ? null : reopen(closed, path, environment);
             if (log == null)
@@ -217,7 +230,7 @@ final class LogDirectoryLoader {
 
     private @Nullable PartitionLog openKept(TopicPartition partition, KeptOffsets offsets,
             LogEnvironment environment) {
-        Path path = directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString());
+        Path path = directory.pathOf(partition);
         try {
             LogRecovery recovery = new LogRecovery(
                     new SegmentFiles(path, environment, directory.failureListener()),
@@ -226,6 +239,8 @@ final class LogDirectoryLoader {
             if (offsets.hasExactStart())
                 recovery.withExactStart();
             PartitionLog log = recovery.open();
+            if (offsets.equals(KeptOffsets.NONE))
+                deferSyncs(log);
             if (log.logEndOffset() < offsets.endOffset())
                 directory.lost().addShortened(partition, offsets.endOffset());
             log.transferTo(setup.owners().apply(partition));
@@ -260,6 +275,8 @@ final class LogDirectoryLoader {
         if (exactStarts.contains(partition))
             recovery.withExactStart();
         PartitionLog log = recovery.open();
+        if (checkpointedOffsets.mayBeOfNewLog())
+            deferSyncs(log);
         if (recovery.truncatedBytes() > 0) {
             LOG.warn("Recovered {}: truncated {} bytes of an incomplete tail; the log end offset is {}",
                     partition,
@@ -270,29 +287,31 @@ final class LogDirectoryLoader {
         return log;
     }
 
-    /**
-     * Creates the directory of a new log; its name and its topic id are synced to disk when this returns. A topic may
-     * have thousands of partitions, so it syncs only the file with the id, and each directory once.
-     */
+    /** Creates a log without a sync, unless the start has left out a directory of its name that may be its own. */
     PartitionLog create(TopicPartition partition, Uuid topicId) throws IOException {
         Disk disk = setup.disk();
-        Path path = directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString());
-        if (disk.exists(path) && !mayBeOfTopic(path, topicId)) {
+        Path path = directory.pathOf(partition);
+        if (disk.exists(path)) {
+            if (mayBeOfTopic(path, topicId)) {
+                new PartitionMetadata(topicId).write(disk, path);
+                return open(partition, path, newEnvironment(), previousRun.checkpointedOffsets(partition),
+                        new StopRequest());
+            }
             directory.removeLog(partition);
             StrayLogs.rename(setup, path, partition, StrayLogs.ofAnotherTopic(topicId));
         }
-        LogRecovery.CheckpointedOffsets checkpointedOffsets = previousRun.checkpointedOffsets(partition);
-        if (disk.exists(path)) {
-            new PartitionMetadata(topicId).write(disk, path);
-        } else {
-            disk.createDirectories(path);
-            new PartitionMetadata(topicId).writeUnnamed(disk, path);
-            checkpointedOffsets = checkpointedOffsets.ofNewDirectory();
-        }
-        PartitionLog log = open(partition, path, newEnvironment(), checkpointedOffsets, new StopRequest());
-        log.assignTopicId(topicId);
-        disk.syncDirectory(directory.path());
+        disk.createDirectories(path);
+        new PartitionMetadata(topicId).writeUnsynced(disk, path);
+        LogEnvironment owner = setup.owners().apply(partition);
+        PartitionLog log = new LogRecovery(new SegmentFiles(path, owner.forTask(1), directory.failureListener()),
+                setup.configs().apply(partition), LogRecovery.CheckpointedOffsets.NOTHING).createUnsynced();
+        deferSyncs(log);
+        log.transferTo(owner);
         return log;
+    }
+
+    private static void deferSyncs(PartitionLog log) {
+        log.creation().begin(log.directory().resolve(PartitionMetadata.FILE_NAME));
     }
 
     /** Whether a log that the start has left out has this topic id, or none. */
@@ -343,6 +362,7 @@ final class LogDirectoryLoader {
             // A log that was being deleted is not closed: without a recovery point it does not count as clean.
             if (each.getValue().isOffline()) {
                 directory.unregister(each.getKey());
+                syncCreation(each.getValue());
                 continue;
             }
             new LogClosing(each.getValue()).transferTo(environments.get(next));
@@ -357,6 +377,16 @@ final class LogDirectoryLoader {
         }
         inParallel(shares, (_, log) -> new LogClosing(log).closeCleanly());
         return null;
+    }
+
+    /** The start after a clean shutdown does not look for {@link TornLogs}. */
+    private void syncCreation(PartitionLog log) {
+        try {
+            if (directory.failure() == null)
+                log.creation().sync();
+        } catch (IOException e) {
+            directory.fail(e);
+        }
     }
 
     /**

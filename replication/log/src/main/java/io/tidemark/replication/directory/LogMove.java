@@ -168,7 +168,7 @@ public final class LogMove {
      * @param from the log's directory
      */
     public void replaceLog(PartitionLog log, LogDirectory from) throws IOException {
-        Path place = target.path().resolve(PartitionDirectoryName.ofLog(partition).toString());
+        Path place = target.pathOf(partition);
         long number = Math.max(LogMoveMarker.read(disk, log.directory()) + 1, setup.clock().wallMs());
         prepare(number);
         try {

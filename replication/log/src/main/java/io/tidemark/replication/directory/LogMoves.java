@@ -44,6 +44,7 @@ public final class LogMoves {
         IOException failure = target.failure();
         if (failure != null)
             throw failure;
+        syncCreation(log);
         PartitionMetadata metadata = metadata(log);
         try {
             PartitionLog copy = new LogDirectoryLoader(setup, target).createCopy(partition, metadata,
@@ -55,6 +56,15 @@ public final class LogMoves {
         } catch (IOException e) {
             target.fail(e);
             throw e;
+        }
+    }
+
+    /** After a power failure, a start needs the log's topic id to see that the copy replaces it. */
+    private static void syncCreation(PartitionLog log) {
+        try {
+            log.creation().sync();
+        } catch (IOException e) {
+            throw log.flushFailed(e);
         }
     }
 

@@ -39,7 +39,7 @@ public final class LogStore implements AutoCloseable {
      * @param configs returns the configuration of a partition's log
      * @param recoveryThreads {@code num.recovery.threads.per.data.dir}
      * @param logsSyncedAtOnce the number of logs in a directory from which on a shutdown syncs its file system as a
-     *     whole; and the number of new logs from which on their creation does
+     *     whole; and the number of deletions from which on they share a write of the checkpoints
      * @param stop aborts the recovery of logs after a crash
      */
     public record Setup(Disk disk, Clock clock, Randomness randomness, FaultHandler faultHandler,
@@ -115,6 +115,7 @@ public final class LogStore implements AutoCloseable {
             directory.logs()
                     .forEach((partition, log) -> addFound(new DuplicateLog(partition, log, directory)));
         }
+        loaders.forEach(LogDirectoryLoader::setAsideTornLogs);
         loaders.forEach(each -> each.addKeptTo(kept));
         Set<TopicPartition> lost = lostLogs();
         loaders.forEach(each -> each.resolveUnfinishedCopies(
@@ -245,7 +246,8 @@ public final class LogStore implements AutoCloseable {
 
     /**
      * Creates an empty log in the online directory with the fewest logs, or returns the existing one. An existing
-     * log of another topic with the same name is kept as a stray; nobody may own it any more.
+     * log of another topic with the same name is kept as a stray; nobody may own it any more. A power failure may take
+     * a new log until its {@link PartitionLog#creation} is synced.
      *
      * @throws LogOfflineException if no directory is online
      */
@@ -267,17 +269,18 @@ public final class LogStore implements AutoCloseable {
                 existing.transferTo(owner);
             return existing;
         }
-        LogDirectory directory = directories.reserve(new NewLog(partition, topicId, preferred));
+        LogDirectory directory = directories.reserve(preferred);
         try {
             directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
             PartitionLog log = new LogDirectoryLoader(setup, directory).create(partition, topicId);
+            log.assignTopicId(topicId);
             addNew(directory, Map.of(partition, log));
             return log;
         } catch (IOException e) {
             directory.fail(e);
             throw new LogOfflineException(directory.path(), e);
         } finally {
-            directories.release(directory, 1);
+            directories.release(directory);
         }
     }
 
@@ -286,48 +289,9 @@ public final class LogStore implements AutoCloseable {
         return setup.owners().apply(partition);
     }
 
-    /** A log to create, with the arguments of {@link #create(TopicPartition, Uuid, LogDirectory)}. */
-    public record NewLog(TopicPartition partition, Uuid topicId, @Nullable LogDirectory preferred) {}
-
-    /** The number of new logs from which on {@link #createInBulk} syncs whole file systems. Does not block. */
+    /** The number of deletions from which on {@link #prepareDeletions} pays. Does not block. */
     public int minBulkSize() {
         return setup.logsSyncedAtOnce();
-    }
-
-    /**
-     * Creates logs that share their syncs. The caller then gets each log from {@link #create}, which also handles what
-     * this method leaves out: partitions whose name is in use, and those of a directory that fails.
-     */
-    public void createInBulk(List<NewLog> wanted) {
-        List<NewLog> missing = wanted.stream().filter(each -> !hasAnyLog(each.partition())).toList();
-        boolean areMany = missing.size() >= minBulkSize();
-        directories.reserve(missing).forEach((directory, share) -> {
-            try {
-                addNew(directory, createReserved(directory, share, areMany));
-            } catch (IOException e) {
-                directory.fail(e);
-            } catch (LogOfflineException e) {
-                directory.fail(new IOException(e.getMessage(), e));
-            }
-        });
-    }
-
-    /** Ends the reservation as soon as the directory counts the logs, so that other threads do not count them twice. */
-    private Map<TopicPartition, PartitionLog> createReserved(LogDirectory directory, List<NewLog> share,
-            boolean areMany) throws IOException {
-        try {
-            directory.checkpointLostLogs(); // the new logs hide that earlier ones are missing
-            var created = new BulkLogCreation(setup, directory).create(share, areMany);
-            created.forEach(directory::register);
-            return created;
-        } finally {
-            directories.release(directory, share.size());
-        }
-    }
-
-    private boolean hasAnyLog(TopicPartition partition) {
-        return logs.containsKey(partition)
-                || directories.all().stream().anyMatch(each -> each.logs().containsKey(partition));
     }
 
     void addNew(LogDirectory directory, Map<TopicPartition, PartitionLog> created)

@@ -32,7 +32,7 @@ final class LossDetection {
             boolean hasCutWrittenBatches) {
         CheckpointedOffsets recorded = directory.previousRun().checkpointedOffsets(partition);
         boolean isClean = directory.wasCleanlyStopped();
-        long committed = isClean || directory.previousBrokerEpoch() >= 0 ? recorded.highWatermark() : 0;
+        long committed = directory.previousRun().hasAllWrites() ? recorded.highWatermark() : 0;
         long expected = Math.max(committed, recorded.recoveryPoint());
         long end = log.logEndOffset();
         if (end < committed && (isClean || end == log.logStartOffset()))

@@ -14,8 +14,8 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Lists the logs that were created since the checkpoints were last written, so that the next start notices if one of
  * them is missing: the file {@code .tidemark_new_logs}, with a directory's name on each line. Writing the checkpoints
- * for each new log would make the creation of a large topic slow. The file is not synced; a power failure makes the
- * broker ineligible anyway. Used by one thread at a time; blocks.
+ * for each new log would make the creation of a large topic slow. Neither the file nor these logs are synced, so it is
+ * no evidence after a power failure, which makes the broker ineligible anyway. Used by one thread at a time; blocks.
  */
 final class NewLogsFile {
     static final String FILE_NAME = ".tidemark_new_logs";

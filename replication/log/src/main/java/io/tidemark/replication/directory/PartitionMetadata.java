@@ -7,6 +7,7 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +36,16 @@ record PartitionMetadata(Uuid topicId) {
         file(disk, directory).write(text());
     }
 
-    /** As {@link #write}, but the caller must sync the directory. */
-    void writeUnnamed(Disk disk, Path directory) throws IOException {
-        file(disk, directory).writeUnnamed(text());
+    /** As {@link #write}, without a sync. A crash of the process leaves the whole file or none. */
+    void writeUnsynced(Disk disk, Path directory) throws IOException {
+        file(disk, directory).writeUnsynced(StandardCharsets.UTF_8.encode(text()));
     }
 
-    static AtomicFile file(Disk disk, Path directory) {
+    private static AtomicFile file(Disk disk, Path directory) {
         return new AtomicFile(disk, directory.resolve(FILE_NAME));
     }
 
-    String text() {
+    private String text() {
         return VERSION_KEY + " 0\n" + TOPIC_ID_KEY + " " + topicId;
     }
 
@@ -77,13 +78,13 @@ record PartitionMetadata(Uuid topicId) {
     }
 
     /**
-     * Returns whether a log belongs to a topic. A log without a topic id was created before ids existed, or a power
-     * failure has lost the id; it gets this one. Reads the file only once, since the id never changes.
+     * Returns whether a log belongs to a topic. A log without a topic id was created before ids existed, or it is
+     * empty and a power failure has taken the id; it gets this one. Reads the file only once, since the id never changes.
      */
     static boolean claim(Disk disk, PartitionLog log, Uuid topicId) {
         try {
             if (log.topicId() == null) {
-                PartitionMetadata found = read(disk, log.directory());
+                PartitionMetadata found = readUnlessTorn(disk, log);
                 if (found == null)
                     new PartitionMetadata(topicId).write(disk, log.directory());
                 log.assignTopicId(found == null ? topicId : found.topicId());
@@ -92,6 +93,18 @@ record PartitionMetadata(Uuid topicId) {
         } catch (IOException | CorruptStateFileException e) {
             throw new LogOfflineException(log.directory(),
                     new IOException("its topic cannot be determined", e));
+        }
+    }
+
+    /** A damaged id counts as none if the log has no records that it could tell from another topic's. */
+    private static @Nullable PartitionMetadata readUnlessTorn(Disk disk, PartitionLog log)
+            throws IOException, CorruptStateFileException {
+        try {
+            return read(disk, log.directory());
+        } catch (CorruptStateFileException e) {
+            if (log.logEndOffset() > 0)
+                throw e;
+            return null;
         }
     }
 }

@@ -101,8 +101,15 @@ final class PreviousRun {
         return brokerEpoch;
     }
 
-    /** Adds the logs that were created after the last checkpoint. */
+    /** Whether everything that the process has written is still there, so that no power failure has come between. */
+    boolean hasAllWrites() {
+        return wasClean || brokerEpoch >= 0;
+    }
+
+    /** Adds the logs that were created after the last checkpoint, unless a power failure may have taken them. */
     void addCreated(List<TopicPartition> partitions) {
+        if (!hasAllWrites())
+            return;
         for (TopicPartition each : partitions) known.putIfAbsent(each, CheckpointedOffsets.NOTHING);
     }
 

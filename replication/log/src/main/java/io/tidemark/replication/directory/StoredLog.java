@@ -54,7 +54,7 @@ public record StoredLog(TopicIdPartition id, int lastEpoch, long endOffset, int 
                 continue;
             try {
                 PartitionMetadata topic = PartitionMetadata.read(disk, logDirectory.resolve(name));
-                if (topic != null) // a log gets its topic id before its first record
+                if (topic != null) // otherwise it is empty, or one of the TornLogs
                     logs.add(read(disk, logDirectory.resolve(name),
                             new TopicIdPartition(topic.topicId(), parsed.topicPartition()), isKept, window));
             } catch (CorruptStateFileException e) {

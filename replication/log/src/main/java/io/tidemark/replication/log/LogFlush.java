@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * One flush of a log up to its end when the flush was created. The log's thread creates it ({@link
  * LogFlushing#prepare}), an I/O thread {@link #run}s it, and the log's thread completes it ({@link
  * LogFlushing#completed}). Everything that recovery relies on below the new recovery point is on disk before the point
- * advances: closed segments and their indexes, producer snapshots, the leader epochs, and the directory entries of all
- * these files.
+ * advances: closed segments and their indexes, producer snapshots, the leader epochs, the directory entries of all
+ * these files, and the log's {@linkplain UnsyncedCreation creation}.
  */
 public final class LogFlush {
     /** From this many closed segments on, one sync of the file system replaces the four that each takes. */
@@ -63,7 +63,7 @@ public final class LogFlush {
         this.segments = closedFiles.stream().filter(each -> each.toString().endsWith(SegmentFiles.LOG))
                 .count();
         boolean isBulk = allowsBulkSync && segments >= MIN_SEGMENTS_FOR_BULK_SYNC;
-        this.fileSyncs = new FlushStage<>(unsynced, this::forceIfThere);
+        this.fileSyncs = new FlushStage<>(unsynced, each -> forceIfThere(disk, each));
         this.stages = List.of(new FlushStage<>(snapshots, each -> fileOf(each).writeTemporary(each.encode())),
                 new FlushStage<>(isBulk ? List.of(directory) : List.of(), this::syncFileSystem), fileSyncs,
                 new FlushStage<>(snapshots, each -> fileOf(each).takeName()));
@@ -97,6 +97,7 @@ public final class LogFlush {
     public void run() throws IOException {
         try {
             for (FlushStage<?> stage : stages) stage.run(TimeSlice.ENDLESS);
+            changes.creation().sync();
             for (var each : replacements().entrySet()) each.getKey().write(each.getValue());
             if (active != null)
                 active.file().force();
@@ -180,8 +181,8 @@ public final class LogFlush {
         return contents;
     }
 
-    /** Syncs a file unless retention or a truncation has deleted it meanwhile. */
-    private void forceIfThere(Path file) throws IOException {
+    /** Syncs a file unless it is missing, as when retention or a truncation has deleted it meanwhile. */
+    static void forceIfThere(Disk disk, Path file) throws IOException {
         try (DiskFile open = disk.open(file, Disk.Mode.READ)) {
             open.force();
         } catch (NoSuchFileException deleted) {

@@ -53,9 +53,9 @@ public final class LogRecovery {
             this(logStartOffset, recoveryPoint, highWatermark, clean, 0);
         }
 
-        /** The same offsets for a directory that was just created, in which no crash can have left anything. */
-        public CheckpointedOffsets ofNewDirectory() {
-            return new CheckpointedOffsets(logStartOffset, recoveryPoint, highWatermark, true, cleanedUpTo);
+        /** Whether nothing here shows that the log's {@linkplain UnsyncedCreation creation} was synced. */
+        public boolean mayBeOfNewLog() {
+            return !clean && recoveryPoint == 0 && logStartOffset == 0;
         }
 
         /** Returns these offsets moved into a log from the segment {@code first} to the offset {@code end}. */
@@ -160,10 +160,7 @@ public final class LogRecovery {
         return log;
     }
 
-    /**
-     * Creates an empty log in a directory that was just created. Syncs nothing: the caller must sync the directory before
-     * the log is used.
-     */
+    /** Creates an empty log in a directory that was just created. Syncs nothing. */
     public PartitionLog createUnsynced() throws IOException {
         Segment first = new Segment(files, checkpointedOffsets.logStartOffset(), 0);
         LogMarker.GAPLESS.set(disk, files.directory());

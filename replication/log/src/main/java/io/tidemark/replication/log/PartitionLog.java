@@ -432,6 +432,11 @@ public final class PartitionLog {
         parts.flushing().flush();
     }
 
+    /** What the log's creation has left to sync. On any thread. */
+    public UnsyncedCreation creation() {
+        return parts.unsynced().creation();
+    }
+
     /** The steps of a flush, for callers that run it on another thread. */
     public LogFlushing flushing() {
         return parts.flushing();

@@ -35,11 +35,12 @@ final class UnsyncedChanges {
      * @param epochs the text of the leader epoch file; null if that is up to date
      * @param truncations the number of truncations before the flush
      */
-    record Covered(List<PendingSnapshot> snapshots, @Nullable String epochs, boolean hasDirectoryChanged,
-            int truncations) {}
+    record Covered(UnsyncedCreation creation, List<PendingSnapshot> snapshots, @Nullable String epochs,
+            boolean hasDirectoryChanged, int truncations) {}
 
     private final SegmentFiles files;
     private final LeaderEpochs epochs;
+    private final UnsyncedCreation creation;
     private final List<PendingSnapshot> snapshots = new ArrayList<>(0);
     private @Nullable String encodedEpochs;
     private boolean hasDirectoryChanged;
@@ -55,6 +56,11 @@ final class UnsyncedChanges {
     UnsyncedChanges(SegmentFiles files, LeaderEpochs epochs) {
         this.files = files;
         this.epochs = epochs;
+        this.creation = new UnsyncedCreation(files.environment().disk());
+    }
+
+    UnsyncedCreation creation() {
+        return creation;
     }
 
     /** @param isChanged whether a clean shutdown must sync the log even if nothing is appended */
@@ -123,6 +129,7 @@ final class UnsyncedChanges {
 
     /** Writes the leader epoch file now. Blocks. */
     void writeEpochs() throws IOException {
+        creation.sync();
         epochs.write(files.environment().disk(), files.directory());
         encodedEpochs = null;
     }
@@ -132,7 +139,7 @@ final class UnsyncedChanges {
     Covered beginFlush() {
         if (epochs.isDirty())
             encodedEpochs = epochs.encode();
-        Covered covered = new Covered(snapshots(), encodedEpochs, hasDirectoryChanged, truncations);
+        Covered covered = new Covered(creation, snapshots(), encodedEpochs, hasDirectoryChanged, truncations);
         hasDirectoryChanged = false;
         isFlushing = true;
         return covered;

@@ -1,195 +1,270 @@
 package io.tidemark.replication.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.ForwardingDisk;
+import io.tidemark.common.port.ForwardingDiskFile;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.sim.CrashKind;
-import io.tidemark.sim.DiskOperation;
+import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.Seeds;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedCrash;
 import io.tidemark.sim.SimulatedDisk;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new log exists completely, or is created again. */
+/** A new log serves without a sync, and is synced before anything relies on it. */
+@ExtendWith(QuietLogging.class)
 class LogCreationTest {
     private static final int SEEDS = 20;
-    private static final FaultHandler FAULTS = (broken, cause) -> new IllegalStateException(broken, cause);
+    private static final int SYNCED_AT_ONCE = 3;
     private static final Path DATA = Path.of("/data");
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+    private static final Path LOG = DATA.resolve(PARTITION.toString());
+    private static final Path ID_FILE = LOG.resolve(PartitionMetadata.FILE_NAME);
+    private static final String SEGMENT = "00000000000000000000.log";
     private static final Uuid TOPIC_ID = new Uuid(1, 1);
-    private static final List<LogStore.NewLog> MANY = IntStream.range(0, 3)
-            .mapToObj(number -> new LogStore.NewLog(new TopicPartition("t", number), TOPIC_ID, null))
-            .toList();
-    private static final List<LogStore.NewLog> FEW = MANY.subList(0, 2);
+
+    private final List<Path> synced = new ArrayList<>();
+    private SimulatedDisk disk = new SimulatedDisk(1);
 
     @Test
-    void aCreatedLogHasItsTopicIdAfterAPowerFailure() throws Exception {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            SimulatedDisk disk = new SimulatedDisk(seed);
-            open(disk).create(PARTITION, TOPIC_ID);
-            disk.powerFailure(new SeededRandomness(seed));
-            disk.restart();
-            LogStore again = open(disk);
-            assertThat(again.partitions()).containsExactly(PARTITION);
-            assertThat(topicId(disk, again)).as("seed %s", seed).isEqualTo(TOPIC_ID);
-        }
+    void crashesAfterACreationLoseNothingThatWasSyncedAndMixNoTopics() {
+        Seeds.forEach("log", 300, 20_000, new CreationCrashWorld()::accept);
     }
 
     @Test
-    void anInterruptedCreationCanBeRepeated() throws Exception {
-        int interrupted = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            for (int operations = 1; operations < 20; operations++) {
-                SimulatedDisk disk = new SimulatedDisk(seed);
-                LogStore store = open(disk);
-                disk.faults().crashInNext(operations, CrashKind.POWER);
-                try {
-                    store.create(PARTITION, TOPIC_ID);
-                } catch (SimulatedCrash cut) {
-                    interrupted++;
-                }
-                if (!disk.isCrashed())
-                    disk.powerFailure(new SeededRandomness(seed));
-                disk.restart();
-
-                LogStore again = open(disk);
-                PartitionLog log = again.create(PARTITION, TOPIC_ID);
-                assertThat(log.logEndOffset()).isZero();
-                assertThat(topicId(disk, again)).as("seed %s, operation %s", seed, operations)
-                        .isEqualTo(TOPIC_ID);
-            }
-        }
-        assertThat(interrupted).isGreaterThan(SEEDS);
+    void aCreationTakesNoSyncAndTheNextCheckpointsNoneForEachLog() throws Exception {
+        LogStore store = open();
+        synced.clear();
+        for (int number = 0; number < 100; number++)
+            append(store.create(new TopicPartition("t", number), TOPIC_ID));
+        assertThat(synced).isEmpty();
+        store.checkpoint();
+        assertThat(synced).as("three for each of three files").hasSize(9);
     }
 
     @Test
-    void manyLogsSurviveAPowerFailureWithoutSyncsOfTheirOwn() throws Exception {
-        assertDurableWithout(DiskOperation.SYNC_DIRECTORY, MANY);
-    }
-
-    @Test
-    void fewLogsSurviveAPowerFailureWithoutASyncOfTheFileSystem() throws Exception {
-        assertDurableWithout(DiskOperation.SYNC_FILE_SYSTEM, FEW);
-    }
-
-    private static void assertDurableWithout(DiskOperation unused, List<LogStore.NewLog> logs)
-            throws Exception {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            SimulatedDisk disk = new SimulatedDisk(seed);
-            LogStore store = open(disk);
-            disk.faults().failNext(unused, DATA);
-            store.createInBulk(logs);
-            disk.faults().heal();
-            disk.powerFailure(new SeededRandomness(seed));
-            disk.restart();
-            for (LogStore.NewLog each : logs) {
-                Path path = DATA.resolve(each.partition().toString());
-                assertThat(disk.names(path)).containsExactlyInAnyOrder("00000000000000000000.log", "no-gaps",
-                        "partition.metadata");
-                assertThat(PartitionMetadata.read(disk, path)).isEqualTo(new PartitionMetadata(TOPIC_ID));
-            }
-        }
+    void onlyTheFirstFlushSyncsTheCreation() throws Exception {
+        PartitionLog log = open().create(PARTITION, TOPIC_ID);
+        synced.clear();
+        append(log).flush();
+        assertThat(synced).containsExactly(ID_FILE, LOG, DATA, LOG.resolve("leader-epoch-checkpoint.tmp"), LOG,
+                LOG.resolve(SEGMENT));
+        synced.clear();
+        append(log).flush();
+        assertThat(synced).containsExactly(LOG.resolve(SEGMENT));
     }
 
     @ParameterizedTest
-    @EnumSource(CrashKind.class)
-    void anInterruptedBulkCreationCanBeRepeated(CrashKind kind) throws Exception {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            for (List<LogStore.NewLog> logs : List.of(FEW, MANY)) {
-                int operations = 1;
-                while (isBulkCreationInterrupted(logs, seed, operations, kind)) operations++;
-                assertThat(operations).isGreaterThan(5 * logs.size());
-            }
-        }
+    @ValueSource(ints = {1, SYNCED_AT_ONCE})
+    void aCleanStopSyncsEmptyLogs(int count) {
+        Seeds.forEach(SEEDS, seed -> {
+            disk = new SimulatedDisk(seed);
+            LogStore store = open();
+            for (int number = 0; number < count; number++)
+                store.create(new TopicPartition("t", number), TOPIC_ID);
+            store.closeCleanly(1);
+            failPower(seed);
+            assertThat(disk.names(LOG)).contains(SEGMENT, "no-gaps");
+            assertThat(PartitionMetadata.read(disk, LOG)).isEqualTo(new PartitionMetadata(TOPIC_ID));
+        });
     }
 
-    private static boolean isBulkCreationInterrupted(List<LogStore.NewLog> logs, int seed, int operations,
-            CrashKind kind) throws Exception {
-        SimulatedDisk disk = new SimulatedDisk(seed);
-        LogStore store = open(disk);
-        disk.faults().crashInNext(operations, kind);
-        if (catchThrowableOfType(SimulatedCrash.class, () -> store.createInBulk(logs)) == null)
-            return false;
-        disk.restart();
-
-        LogStore again = open(disk);
-        again.createInBulk(logs);
-        logs.forEach(each -> again.create(each.partition(), TOPIC_ID));
-        disk.powerFailure(new SeededRandomness(seed));
-        disk.restart();
-
-        LogStore last = open(disk);
-        assertThat(last.lostLogs()).isEmpty();
-        for (LogStore.NewLog each : logs)
-            assertThat(topicId(disk, last, each.partition())).as("seed %s, operation %s", seed, operations)
-                    .isEqualTo(TOPIC_ID);
-        return true;
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theLogOfADeletedTopicReturnsAfterAPowerFailure(int records) {
+        Seeds.forEach(SEEDS, seed -> {
+            disk = new SimulatedDisk(seed);
+            LogStore store = open();
+            PartitionLog log = store.create(PARTITION, TOPIC_ID);
+            (records == 0 ? log : append(log)).retire();
+            store.kept().keep(Set.of(PARTITION.topic()), Set.of(TOPIC_ID), _ -> false);
+            failPower(seed);
+            LogStore again = open();
+            again.kept().restore(TOPIC_ID, PARTITION.topic(), _ -> true);
+            assertThat(again.create(PARTITION, TOPIC_ID).logEndOffset()).isEqualTo(records);
+        });
     }
 
     @Test
-    void aBulkCreationLeavesTheLogOfAnotherTopicAlone() throws Exception {
-        SimulatedDisk disk = new SimulatedDisk(1);
-        LogStore store = open(disk);
-        Uuid earlier = new Uuid(2, 2);
-        store.create(PARTITION, earlier);
-        store.createInBulk(MANY);
-        assertThat(store.partitions()).hasSameSizeAs(MANY);
-        assertThat(topicId(disk, store)).isEqualTo(earlier);
+    void anEmptyLogThatWasUndeletedIsSyncedByItsFirstFlush() throws Exception {
+        LogStore store = open();
+        store.create(PARTITION, TOPIC_ID).retire();
+        store.kept().keep(Set.of(PARTITION.topic()), Set.of(TOPIC_ID), _ -> false);
+        store.kept().restore(TOPIC_ID, PARTITION.topic(), _ -> true);
+        append(store.create(PARTITION, TOPIC_ID)).flush();
+        assertThat(synced).contains(ID_FILE);
     }
 
     @Test
-    void aLogCreatedInBulkIsMissedAfterACrash() throws Exception {
-        SimulatedDisk disk = new SimulatedDisk(1);
-        open(disk).createInBulk(MANY);
+    void aMoveSyncsTheCreationOfItsSource() throws Exception {
+        LogStore store = LogStore.open(setup(), List.of(DATA, Path.of("/target")), 1, "cluster");
+        store.moves().begin(PARTITION, store.create(PARTITION, TOPIC_ID), store.directories().getLast());
+        assertThat(synced).contains(ID_FILE, LOG);
+    }
+
+    @Test
+    void recordsWhoseTopicIdAPowerFailureHasTakenAreKeptAsAStray() throws Exception {
+        append(open().create(PARTITION, TOPIC_ID));
+        failPowerTearingOnlyTheId();
+        assertThat(open().create(PARTITION, TOPIC_ID).logEndOffset()).isZero();
+        String stray = disk.names(DATA).stream().filter(name -> name.endsWith("-stray")).findAny().orElseThrow();
+        assertThat(disk.size(DATA.resolve(stray).resolve(SEGMENT))).isPositive();
+    }
+
+    @Test
+    void aNewLogWhoseFirstSegmentAPowerFailureHasTakenDoesNotBeginLater() throws Exception {
+        PartitionLog log = open().create(PARTITION, TOPIC_ID);
+        log.reconfigure(LogConfig.DEFAULT.with(new LogConfig.Rolling(100, Long.MAX_VALUE, 0, 1 << 20, 4_096)));
+        append(append(log));
+        disk.delete(LOG.resolve(SEGMENT));
+        disk.syncEverything();
+        failPower(1);
+        assertThat(open().create(PARTITION, TOPIC_ID).logEndOffset()).isZero();
+    }
+
+    @Test
+    void aCheckpointListsNoLogThatAPowerFailureMayTake() {
+        Seeds.forEach(50 * SEEDS, seed -> {
+            disk = new SimulatedDisk(seed);
+            LogStore store = open();
+            store.create(PARTITION, TOPIC_ID);
+            disk.faults().crashInNext(1 + seed % 8, CrashKind.POWER);
+            assertThatThrownBy(store::checkpoint).isInstanceOf(SimulatedCrash.class);
+            disk.restart();
+            assertThat(open().lostLogs()).isEmpty();
+        });
+    }
+
+    @Test
+    void anEmptyLogWithATornTopicIdGetsThePresentOneAndLeavesNoStray() throws Exception {
+        open().create(PARTITION, new Uuid(2, 2));
+        failPowerTearingOnlyTheId();
+        open().create(PARTITION, TOPIC_ID);
+        assertThat(PartitionMetadata.read(disk, LOG)).isEqualTo(new PartitionMetadata(TOPIC_ID));
+        assertThat(disk.names(DATA)).noneMatch(name -> name.endsWith("-stray"));
+    }
+
+    @Test
+    void aFlushedLogWithADamagedTopicIdIsNotTakenForANewOneThoughTheCheckpointsLag() throws Exception {
+        append(open().create(PARTITION, TOPIC_ID)).flush();
+        failPowerTearingOnlyTheId();
+        LogStore store = open();
+        assertThatThrownBy(() -> store.create(PARTITION, TOPIC_ID)).isInstanceOf(LogOfflineException.class);
+        assertThat(disk.size(LOG.resolve(SEGMENT))).isPositive();
+    }
+
+    @Test
+    void aNewLogIsMissedAfterACrashOfTheProcess() throws Exception {
+        LogStore store = open();
+        store.recordBrokerEpoch(1);
+        store.create(PARTITION, TOPIC_ID);
         disk.processCrash();
         disk.restart();
-        disk.rename(DATA.resolve(PARTITION.toString()), Path.of("/elsewhere"));
-        assertThat(open(disk).lostLogs()).containsExactly(PARTITION);
+        disk.rename(LOG, Path.of("/elsewhere"));
+        assertThat(open().lostLogs()).containsExactly(PARTITION);
+    }
+
+    @Test
+    void aLogThatWasNeverFlushedIsMissedAfterAPowerFailureOnceTheCheckpointsListIt() throws Exception {
+        LogStore store = open();
+        store.create(PARTITION, TOPIC_ID);
+        store.checkpoint();
+        failPower(1);
+        disk.rename(LOG, Path.of("/elsewhere"));
+        assertThat(open().lostLogs()).containsExactly(PARTITION);
     }
 
     @Test
     void logsThatAreBeingCreatedCountForTheirDirectory() throws Exception {
-        LogDirectories directories = new LogDirectories(setup(new SimulatedDisk(1)));
-        directories.open(List.of(Path.of("/a"), Path.of("/b"), Path.of("/c"), Path.of("/d")), 1, "cluster");
-        var first = directories.reserve(FEW);
-        assertThat(directories.reserve(FEW).keySet()).hasSize(2).doesNotContainAnyElementsOf(first.keySet());
-        first.forEach((directory, share) -> directories.release(directory, share.size()));
-        assertThat(directories.reserve(FEW)).isEqualTo(first);
+        LogDirectories directories = new LogDirectories(setup());
+        directories.open(List.of(Path.of("/a"), Path.of("/b"), Path.of("/c")), 1, "cluster");
+        List<LogDirectory> chosen = Stream.generate(() -> directories.reserve(null)).limit(3).toList();
+        assertThat(chosen).doesNotHaveDuplicates();
+        directories.release(chosen.get(1));
+        assertThat(directories.reserve(null)).isEqualTo(chosen.get(1));
     }
 
-    private static Uuid topicId(SimulatedDisk disk, LogStore store) throws Exception {
-        return topicId(disk, store, PARTITION);
+    private static PartitionLog append(PartitionLog log) {
+        log.append(Batches.ofSize(1, 1), 0, AppendOrigin.CLIENT);
+        log.write();
+        return log;
     }
 
-    private static Uuid topicId(SimulatedDisk disk, LogStore store, TopicPartition partition)
-            throws Exception {
-        PartitionLog log = Objects.requireNonNull(store.log(partition));
-        return Objects.requireNonNull(PartitionMetadata.read(disk, log.directory())).topicId();
+    private void failPowerTearingOnlyTheId() throws IOException {
+        disk.truncateExternally(ID_FILE, 0);
+        disk.syncEverything();
+        failPower(1);
     }
 
-    private static LogStore open(SimulatedDisk disk) throws Exception {
-        return LogStore.open(setup(disk), List.of(DATA), 1, "cluster");
+    private void failPower(long seed) {
+        disk.powerFailure(new SeededRandomness(seed));
+        disk.restart();
     }
 
-    private static LogStore.Setup setup(SimulatedDisk disk) {
+    private LogStore open() throws LogDirectoryRefusedException {
+        return LogStore.open(setup(), List.of(DATA), 1, "cluster");
+    }
+
+    private LogStore.Setup setup() {
+        Disk watched = new SyncRecordingDisk();
         SeededRandomness random = new SeededRandomness(1);
         SimulatedClock clock = new SimulatedClock();
-        LogEnvironment owner = new LogEnvironment(disk, clock, random, FAULTS, 10);
-        return new LogStore.Setup(disk, clock, random, FAULTS, _ -> owner,
-                _ -> LogConfig.DEFAULT, 1, MANY.size(), new StopRequest());
+        FailingFaultHandler faults = new FailingFaultHandler();
+        LogEnvironment owner = new LogEnvironment(watched, clock, random, faults, 10);
+        return new LogStore.Setup(watched, clock, random, faults, _ -> owner, _ -> LogConfig.DEFAULT, 1,
+                SYNCED_AT_ONCE, new StopRequest());
+    }
+
+    private final class SyncRecordingDisk extends ForwardingDisk {
+        SyncRecordingDisk() {
+            super(LogCreationTest.this.disk);
+        }
+
+        @Override
+        public DiskFile open(Path path, Mode mode) throws IOException {
+            return new ForwardingDiskFile(super.open(path, mode)) {
+                @Override
+                public void force() throws IOException {
+                    synced.add(path);
+                    super.force();
+                }
+            };
+        }
+
+        @Override
+        public void syncDirectory(Path directory) throws IOException {
+            synced.add(directory);
+            super.syncDirectory(directory);
+        }
+
+        @Override
+        public boolean syncFileSystem(Path path) throws IOException {
+            synced.add(path);
+            return super.syncFileSystem(path);
+        }
     }
 }

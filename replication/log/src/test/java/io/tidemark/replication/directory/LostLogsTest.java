@@ -107,7 +107,7 @@ class LostLogsTest {
             simulated.powerFailure(new SeededRandomness(seed));
             simulated.restart();
             LogStore after = open(simulated);
-            emptied += Objects.requireNonNull(after.log(FULL)).logEndOffset() == 0 ? 1 : 0;
+            emptied += after.create(FULL, TOPIC_ID).logEndOffset() == 0 ? 1 : 0;
             assertThat(after.lostLogs()).as("seed %s", seed).isEmpty();
         }
         assertThat(emptied).isPositive();

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A node's logs on a simulated disk that crashes repeatedly, all controlled by one seed. */
 final class LogCrashWorld {
+    private static final Uuid TOPIC_ID = new Uuid(0, 1);
     private static final FaultHandler FAULTS = (broken, cause) -> new IllegalStateException(broken, cause);
 
     /** The expected state of each log that exists or is being deleted. */
@@ -127,6 +128,8 @@ final class LogCrashWorld {
                 paths, 1, "cluster");
         for (LogDirectory directory : opened.directories())
             require(directory.failure() == null, "offline: " + directory.failure());
+        for (TopicPartition partition : opened.partitions())
+            opened.create(partition, TOPIC_ID); // as a broker does, so that a log without its id gets it
         store = opened;
         logs.clear();
         for (TopicPartition partition : models.keySet()) {
@@ -167,7 +170,7 @@ final class LogCrashWorld {
             return;
         models.put(partition, new ModelLog());
         creating = partition;
-        PartitionLog log = store().create(partition, Uuid.fromString("AAAAAAAAAAAAAAAAAAAAAQ"));
+        PartitionLog log = store().create(partition, TOPIC_ID);
         creating = null;
         require(log.logEndOffset() == 0 && log.logStartOffset() == 0,
                 "a new log begins at " + log.logEndOffset());
@@ -255,12 +258,15 @@ final class LogCrashWorld {
     }
 
     private void checkAfterCrash(LogUnderLoad log, CrashKind kind) throws IOException {
-        if (store().log(log.partition) == null) {
-            require(log.partition.equals(deleting), log.partition + " is gone");
+        boolean isGone = store().log(log.partition) == null;
+        if (isGone && log.partition.equals(deleting)) {
             models.remove(log.partition);
-        } else {
-            check(log, kind);
+            return;
         }
+        // A power failure may take a new log. The check of the empty one shows that nothing of it had been synced.
+        if (isGone && kind == CrashKind.POWER && !store().lostLogs().contains(log.partition))
+            load(log.partition, store().create(log.partition, TOPIC_ID));
+        check(log, kind);
     }
 
     private void check(LogUnderLoad before, CrashKind kind) throws IOException {

@@ -1,5 +1,6 @@
 package io.tidemark.replication.mutation;
 
+import io.tidemark.replication.directory.CreationCrashWorld;
 import io.tidemark.replication.log.DeletionCrashWorld;
 import io.tidemark.replication.log.LogSeedRunners;
 import io.tidemark.sim.mutation.Mutation;
@@ -9,15 +10,39 @@ import java.util.stream.Stream;
 /** Bugs that the simulations of logs must detect. */
 final class LogMutations {
     private static final String LOG = "io.tidemark.replication.log.";
+    private static final String DIRECTORY = "io.tidemark.replication.directory.";
     private static final String COMPACTION = "io.tidemark.replication.compaction.";
+
+    private static final List<Mutation> OF_CREATION = List.of(
+            new Mutation("a flush does not sync the creation", CreationCrashWorld.class, 0,
+                    LOG + "LogFlush",
+                    "changes.creation().sync();", ""),
+            new Mutation("a truncation does not sync the creation", CreationCrashWorld.class, 71,
+                    LOG + "UnsyncedChanges",
+                    "creation.sync();", ""),
+            new Mutation("a log start offset is checkpointed before the creation is synced", CreationCrashWorld.class, 5,
+                    DIRECTORY + "LogCheckpoints",
+                    "log.logStartOffset() > 0", "false"),
+            new Mutation("a start takes the creation of a killed process for synced", CreationCrashWorld.class, 15,
+                    DIRECTORY + "LogDirectoryLoader",
+                    "checkpointedOffsets.mayBeOfNewLog()", "false"),
+            new Mutation("a clean stop does not sync the creation of a retired log", CreationCrashWorld.class, 23,
+                    DIRECTORY + "LogDirectoryLoader",
+                    "syncCreation(each.getValue());", ""),
+            new Mutation("records without a topic id get the present one", CreationCrashWorld.class, 9,
+                    DIRECTORY + "TornLogs",
+                    "hasRecords && !hasTopicId(log)", "false"),
+            new Mutation("a new log that a power failure has taken counts as lost", CreationCrashWorld.class, 14,
+                    DIRECTORY + "PreviousRun",
+                    "!hasAllWrites()", "false"));
 
     private static final List<Mutation> OF_RECOVERY = List.of(
             new Mutation("a flush omits a segment that was closed at the recovery point",
-                    LogSeedRunners.Crashes.class, 228, LOG + "LogFlushing",
+                    LogSeedRunners.Crashes.class, 272, LOG + "LogFlushing",
                     "segments.get(i + 1).baseOffset() < offsets.recoveryPoint())",
                     "segments.get(i + 1).baseOffset() <= offsets.recoveryPoint())"),
             new Mutation("recovery begins after the segment that ends at the recovery point",
-                    LogSeedRunners.Crashes.class, 282, LOG + "LogRecovery",
+                    LogSeedRunners.Crashes.class, 566, LOG + "LogRecovery",
                     "checkpointedOffsets.recoveryPoint() - 1", "checkpointedOffsets.recoveryPoint()"),
             new Mutation("recovery takes a follower's first gap for damage",
                     LogSeedRunners.CompactedFollower.class, 3,
@@ -73,7 +98,7 @@ final class LogMutations {
                     "endOffset = batch.baseOffset();",
                     "endOffset = batch.nextOffset();"));
 
-    static final List<Mutation> ALL = Stream.of(OF_RECOVERY, OF_RETENTION, OF_COMPACTION)
+    static final List<Mutation> ALL = Stream.of(OF_CREATION, OF_RECOVERY, OF_RETENTION, OF_COMPACTION)
             .flatMap(List::stream).toList();
 
     private LogMutations() {}

@@ -1,0 +1,48 @@
+package io.tidemark.replication.log;
+
+import io.tidemark.common.port.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the creation of a log has left to sync: the file with its topic id, the names in its directory, and the name of
+ * that directory. They are synced before the log's leader epochs are first written, before its recovery point moves, and
+ * before a checkpoint has a log start offset above 0. So each of these shows a start that the log is complete.
+ * Thread-safe; the log's directory must not be renamed during a call.
+ */
+public final class UnsyncedCreation {
+    private final Disk disk;
+
+    /** Null if nothing is left to sync. */
+    private volatile @Nullable Path topicIdFile;
+
+    UnsyncedCreation(Disk disk) {
+        this.disk = disk;
+    }
+
+    /** Called before the log is used, if it is new or no earlier process is known to have synced it. */
+    public void begin(Path topicIdFile) {
+        this.topicIdFile = topicIdFile;
+    }
+
+    /** Makes the log survive a power failure, without its records. Blocks the first time. */
+    public void sync() throws IOException {
+        Path file = topicIdFile;
+        if (file == null)
+            return;
+        Path directory = Objects.requireNonNull(file.getParent());
+        syncTopicId();
+        disk.syncDirectory(directory);
+        disk.syncDirectory(Objects.requireNonNull(directory.getParent()));
+        topicIdFile = null;
+    }
+
+    /** As {@link #sync}, for a caller that syncs both directories. */
+    public void syncTopicId() throws IOException {
+        Path file = topicIdFile;
+        if (file != null)
+            LogFlush.forceIfThere(disk, file);
+    }
+}

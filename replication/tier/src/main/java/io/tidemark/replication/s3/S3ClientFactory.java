@@ -58,6 +58,6 @@ final class S3ClientFactory {
         builder.serviceConfiguration(withoutExpectation().chunkedEncodingEnabled(false).build())
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .addPlugin(LegacyMd5Plugin.create());
+                .addPlugin(LegacyMd5Plugin.create()).putAuthScheme(new Md5Signing());
     }
 }

@@ -67,6 +67,15 @@ record S3Failure(S3Connection connection, String bucket) {
                 : e.awsErrorDetails().errorCode();
     }
 
+    /**
+     * Whether a connection broke during a request. A store may refuse one by its headers and close the connection while
+     * the body is being sent, and Java's HTTP client then drops the response.
+     */
+    static boolean mayHideRefusal(RuntimeException e) {
+        return causesOf(e).getLast() instanceof IOException cause && !(cause instanceof ConnectException
+                || cause instanceof UnknownHostException || cause instanceof SocketTimeoutException);
+    }
+
     private String ofResponse(AwsServiceException e) {
         if (e.awsErrorDetails() != null && "Sts".equals(e.awsErrorDetails().serviceName()))
             return ofRole(String.valueOf(e.getMessage()));

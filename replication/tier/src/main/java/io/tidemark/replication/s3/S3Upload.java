@@ -7,10 +7,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 import software.amazon.awssdk.utils.BinaryUtils;
 import software.amazon.awssdk.utils.Md5Utils;
@@ -55,16 +57,38 @@ final class S3Upload {
 
     private void uploadWhole(String key, Content content) {
         byte[] md5 = md5(content, 0, content.size());
-        PutObjectResponse response = client.putObject(
-                request -> request.bucket(bucket).key(key).contentMD5(BinaryUtils.toBase64(md5)),
-                body(content, 0, content.size()));
+        PutObjectResponse response;
+        try {
+            response = client.putObject(
+                    request -> request.bucket(bucket).key(key).contentMD5(BinaryUtils.toBase64(md5)),
+                    body(content, 0, content.size()));
+        } catch (SdkClientException e) {
+            throw S3Failure.mayHideRefusal(e) ? refusalOr(e, key) : e;
+        }
         if (!confirms(response.eTag(), response.serverSideEncryptionAsString(), md5))
             readBack(key, content, 0);
     }
 
-    private void uploadParts(String key, Content content) {
-        String id = required("an upload id",
+    /** Asks for the reason with a request that needs the same rights, but has no body and changes no object. */
+    private RuntimeException refusalOr(SdkClientException failure, String key) {
+        try {
+            abort(key, beginParts(key), failure);
+        } catch (S3Exception refusal) {
+            refusal.addSuppressed(failure);
+            return refusal;
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+        return failure;
+    }
+
+    private String beginParts(String key) {
+        return required("an upload id",
                 client.createMultipartUpload(request -> request.bucket(bucket).key(key)).uploadId());
+    }
+
+    private void uploadParts(String key, Content content) {
+        String id = beginParts(key);
         List<SentPart> sent;
         try {
             sent = sendParts(key, id, content);

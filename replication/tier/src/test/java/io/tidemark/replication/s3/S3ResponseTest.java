@@ -9,11 +9,13 @@ import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import io.tidemark.replication.s3.ScriptedServer.Response;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,12 +45,16 @@ class S3ResponseTest {
     /** Runs an operation, and returns the number of its requests. */
     private static int run(Operation operation, Response... responses) throws IOException {
         try (ScriptedServer server = new ScriptedServer(responses)) {
-            S3Connection connection = TestClients.connection(server.endpoint());
-            try (ObjectStore store = S3Store.of(TestClients.client(connection, TestClients.PASSWORD),
-                    new RemoteStorageUrl.Bucket(S3Server.BUCKET, "c/"), connection, PART_BYTES)) {
-                operation.run(store);
-            }
+            run(operation, server);
             return server.requests();
+        }
+    }
+
+    private static void run(Operation operation, ScriptedServer server) throws IOException {
+        S3Connection connection = TestClients.connection(server.endpoint());
+        try (ObjectStore store = S3Store.of(TestClients.client(connection, TestClients.PASSWORD),
+                new RemoteStorageUrl.Bucket(S3Server.BUCKET, "c/"), connection, PART_BYTES)) {
+            operation.run(store);
         }
     }
 
@@ -92,6 +98,36 @@ class S3ResponseTest {
         return Stream.of(Response.ok(""), Response.error(200, "InternalError"),
                 Response.ok("<html><body>It works</body></html>"), Response.ok("{\"status\":\"ok\"}"),
                 Response.ok("<ListAllMyBucketsResult><Buckets/></ListAllMyBucketsResult>"));
+    }
+
+    @Test
+    void anUploadOverHttpReadsItsContentOnceToHashItAndOnceToSendIt() throws IOException {
+        BytesContent bytes = new BytesContent(SMALL.getBytes(StandardCharsets.US_ASCII));
+        AtomicInteger reads = new AtomicInteger();
+
+        run(store -> store.put("a", new ObjectStore.Content() {
+            @Override
+            public long size() {
+                return bytes.size();
+            }
+
+            @Override
+            public void read(ByteBuffer target, long position) {
+                reads.incrementAndGet();
+                bytes.read(target, position);
+            }
+        }), stored(SMALL));
+
+        assertThat(reads).hasValue(2);
+    }
+
+    @Test
+    void theSignatureOfAnUploadCoversItsMd5() throws IOException {
+        try (ScriptedServer server = new ScriptedServer(stored(SMALL))) {
+            run(put(SMALL), server);
+
+            assertThat(server.lastAuthorization()).containsPattern("SignedHeaders=[^,]*content-md5");
+        }
     }
 
     @ParameterizedTest

@@ -28,6 +28,9 @@ class S3StoreFaultTest {
     private static final RemoteStorageUrl.Bucket BUCKET = new RemoteStorageUrl.Bucket(S3Server.BUCKET, "");
     private static final BytesContent CONTENT = BytesContent.random(1, 3_000_000);
 
+    /** More than the buffers of a connection take. */
+    private static final BytesContent LARGEST_WHOLE = new BytesContent(new byte[(int) S3Upload.PART_BYTES]);
+
     @Test
     void aRefusedConnectionIsReportedWithTheAddress() throws Exception {
         try (Socket bound = new Socket()) {
@@ -107,6 +110,27 @@ class S3StoreFaultTest {
             assertSentence(() -> store.read("a", 0, 1), sentence);
             assertSentence(() -> store.list("", each -> {}), sentence);
             assertSentence(() -> store.delete(List.of("a")), sentence);
+        }
+    }
+
+    @Test
+    void aRefusalBeforeTheBodyIsReadIsReported() throws Exception {
+        try (ScriptedServer server = new ScriptedServer(Response.error(403, "AccessDenied")).ignoringBodies();
+                ObjectStore store = open(server.endpoint())) {
+            assertThatThrownBy(() -> store.put("a", LARGEST_WHOLE)).hasMessageContaining("forbids access");
+        }
+    }
+
+    @Test
+    void anUploadThatBreaksOffWithoutARefusalFailsAndLeavesNoUploadInParts() throws Exception {
+        Response begun = Response
+                .ok("<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>");
+        try (ScriptedServer server = new ScriptedServer(begun).ignoringBodies();
+                ObjectStore store = open(server.endpoint())) {
+            assertThatThrownBy(() -> store.put("a", LARGEST_WHOLE))
+                    .hasMessageEndingWith("): check the network and the store.");
+            assertThat(server.requests()).as("the attempts, and an upload in parts with its abort")
+                    .isEqualTo(TestClients.ATTEMPTS + 2);
         }
     }
 

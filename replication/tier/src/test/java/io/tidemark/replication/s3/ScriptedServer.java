@@ -51,6 +51,7 @@ final class ScriptedServer implements AutoCloseable {
     private final AtomicInteger expectations = new AtomicInteger();
     private final HttpServer server;
     private volatile String lastAuthorization = "";
+    private volatile boolean readsBodies = true;
 
     ScriptedServer(Response... responses) throws IOException {
         this.responses = List.of(responses);
@@ -61,12 +62,19 @@ final class ScriptedServer implements AutoCloseable {
         server.start();
     }
 
+    /** Makes it respond to the headers, and close a connection on which a large body is still being sent. */
+    ScriptedServer ignoringBodies() {
+        readsBodies = false;
+        return this;
+    }
+
     private void respond(HttpExchange exchange) throws IOException {
         Response response = responses.get(Math.min(requests.getAndIncrement(), responses.size() - 1));
         lastAuthorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         if (exchange.getRequestHeaders().containsKey("Expect"))
             expectations.incrementAndGet();
-        exchange.getRequestBody().readAllBytes();
+        if (readsBodies)
+            exchange.getRequestBody().readAllBytes();
         byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
         response.headers().forEach(exchange.getResponseHeaders()::set);
         exchange.sendResponseHeaders(response.status(), body.length + response.missingBytes());

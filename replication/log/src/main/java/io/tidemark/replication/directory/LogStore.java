@@ -269,19 +269,25 @@ public final class LogStore implements AutoCloseable {
                 existing.transferTo(owner);
             return existing;
         }
-        LogDirectory directory = directories.reserve(preferred);
-        try {
-            directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
-            PartitionLog log = new LogDirectoryLoader(setup, directory).create(partition, topicId);
-            log.assignTopicId(topicId);
-            addNew(directory, Map.of(partition, log));
-            return log;
-        } catch (IOException e) {
-            directory.fail(e);
-            throw new LogOfflineException(directory.path(), e);
-        } finally {
-            directories.release(directory);
+        while (true) {
+            LogDirectory directory = directories.reserve(preferred);
+            try {
+                return createIn(directory, partition, topicId);
+            } catch (IOException e) {
+                directory.fail(e); // so the next attempt takes another one
+            } finally {
+                directories.release(directory);
+            }
         }
+    }
+
+    private PartitionLog createIn(LogDirectory directory, TopicPartition partition, Uuid topicId)
+            throws IOException {
+        directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
+        PartitionLog log = new LogDirectoryLoader(setup, directory).create(partition, topicId);
+        log.assignTopicId(topicId);
+        addNew(directory, Map.of(partition, log));
+        return log;
     }
 
     /** Returns the environment of the thread that owns a partition now. Does not block. */

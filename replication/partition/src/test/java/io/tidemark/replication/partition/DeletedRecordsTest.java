@@ -100,7 +100,7 @@ class DeletedRecordsTest {
     }
 
     @Test
-    void manyDeletionsShareACheckpointWrite() {
+    void manyDeletionsShareACheckpointWrite() throws IOException {
         leadAlone();
         write(1);
         List<Partition> beside = new ArrayList<>();
@@ -109,6 +109,7 @@ class DeletedRecordsTest {
             it.run(() -> each.assign(
                     new PartitionRegistration(OneReplica.SELF, 1, 2, BrokerIds.of(1), BrokerIds.of(1))));
             it.produce(each, 1, Batches.of(it.scheduler.clock().wallMs(), new byte[10]));
+            each.log().creation().sync(); // otherwise the first deletion of each log does that
             beside.add(each);
         }
         long before = it.disk.operationCount();

@@ -50,7 +50,7 @@ public final class NativeCallProbe {
         /** {@link DiskFile#evict}. */
         FADVISE("posix_fadvise", "readers of old records push recent ones out of the page cache"),
         /** {@link Disk#syncFileSystem}. */
-        SYNCFS("syncfs", "creating or closing hundreds of logs takes longer"),
+        SYNCFS("syncfs", "closing hundreds of logs takes longer"),
         /** {@link Disk#openUncached}. */
         DIRECT_IO("O_DIRECT", "scrubs fill the page cache, and miss damage to records that are in it");
 

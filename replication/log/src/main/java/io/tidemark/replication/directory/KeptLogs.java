@@ -235,6 +235,9 @@ public final class KeptLogs {
             Path place = directory.pathOf(each.getKey());
             if (disk.exists(place))
                 StrayLogs.rename(setup, place, each.getKey(), StrayLogs.ofAnotherTopic(topicId));
+            // An empty log is kept without a sync, so its topic id may be left only in its name.
+            if (!PartitionMetadata.isReadable(disk, each.getValue().path()))
+                new PartitionMetadata(topicId).write(disk, each.getValue().path());
             disk.rename(each.getValue().path(), place);
             offsets.put(each.getKey(), KeptOffsets.read(disk, place));
         }

@@ -143,7 +143,7 @@ final class LogDirectoryLoader {
         }
     }
 
-    /** Renames the {@link TornLogs} that {@link #run} has found. Called when the checkpoints are written. */
+    /** Removes the {@link TornLogs} that {@link #run} has found. Called when the checkpoints are written. */
     void setAsideTornLogs() {
         try {
             if (directory.failure() == null)

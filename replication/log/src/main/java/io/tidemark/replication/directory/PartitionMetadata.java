@@ -67,6 +67,15 @@ record PartitionMetadata(Uuid topicId) {
         }
     }
 
+    /** Whether a partition's directory has the file, and it is not torn or damaged. */
+    static boolean isReadable(Disk disk, Path directory) throws IOException {
+        try {
+            return read(disk, directory) != null;
+        } catch (CorruptStateFileException e) {
+            return false;
+        }
+    }
+
     private static String value(Path file, String[] lines, int index, String key)
             throws CorruptStateFileException {
         String line = index < lines.length ? lines[index] : "";
@@ -78,13 +87,13 @@ record PartitionMetadata(Uuid topicId) {
     }
 
     /**
-     * Returns whether a log belongs to a topic. A log without a topic id was created before ids existed, or it is
-     * empty and a power failure has taken the id; it gets this one. Reads the file only once, since the id never changes.
+     * Returns whether a log belongs to a topic. A log without a topic id was created before ids existed, or a crash
+     * has interrupted its creation; it gets this one. Reads the file only once, since the id never changes.
      */
     static boolean claim(Disk disk, PartitionLog log, Uuid topicId) {
         try {
             if (log.topicId() == null) {
-                PartitionMetadata found = readUnlessTorn(disk, log);
+                PartitionMetadata found = read(disk, log.directory());
                 if (found == null)
                     new PartitionMetadata(topicId).write(disk, log.directory());
                 log.assignTopicId(found == null ? topicId : found.topicId());
@@ -93,18 +102,6 @@ record PartitionMetadata(Uuid topicId) {
         } catch (IOException | CorruptStateFileException e) {
             throw new LogOfflineException(log.directory(),
                     new IOException("its topic cannot be determined", e));
-        }
-    }
-
-    /** A damaged id counts as none if the log has no records that it could tell from another topic's. */
-    private static @Nullable PartitionMetadata readUnlessTorn(Disk disk, PartitionLog log)
-            throws IOException, CorruptStateFileException {
-        try {
-            return read(disk, log.directory());
-        } catch (CorruptStateFileException e) {
-            if (log.logEndOffset() > 0)
-                throw e;
-            return null;
         }
     }
 }

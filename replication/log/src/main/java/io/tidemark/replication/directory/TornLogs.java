@@ -1,10 +1,10 @@
 package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
-import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.UnsyncedCreation;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,10 +13,10 @@ import java.util.NavigableMap;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The logs of a directory of which a power failure has kept records, but not the topic id or the first segment. That can
- * happen until their {@linkplain UnsyncedCreation creation is synced}. The records may be another topic's, or lack their
- * beginning, so the logs become strays. None of the records was flushed, so they do not count as {@link LostLogs}. Used
- * by the thread that opens the directory; blocks.
+ * The logs of a directory of which a power failure has taken the topic id or the first segment. That can happen until
+ * their {@linkplain UnsyncedCreation creation is synced}. Their records may be another topic's, or lack their beginning,
+ * so they are not opened. None of the records was flushed, so they do not count as {@link LostLogs}. Used by the thread
+ * that opens the directory; blocks.
  */
 final class TornLogs {
     private final LogStore.Setup setup;
@@ -48,26 +48,32 @@ final class TornLogs {
         if (disk.exists(LeaderEpochs.file(disk, log).path()))
             return false;
         NavigableMap<Long, Path> segments = KafkaLogs.segments(disk, log);
-        if (segments.isEmpty())
-            return false;
-        if (segments.firstKey() > 0)
-            return DeletionMarker.offsetIn(disk.names(log)) == 0;
-        boolean hasRecords = segments.size() > 1 || disk.size(segments.firstEntry().getValue()) > 0;
-        return hasRecords && !hasTopicId(log);
+        boolean lacksStart = !segments.isEmpty() && segments.firstKey() > 0
+                && DeletionMarker.offsetIn(disk.names(log)) == 0;
+        return lacksStart || !PartitionMetadata.isReadable(disk, log);
     }
 
-    private boolean hasTopicId(Path log) throws IOException {
-        try {
-            return PartitionMetadata.read(disk, log) != null;
-        } catch (CorruptStateFileException e) {
-            return false;
+    /**
+     * Keeps those with records as strays, and deletes the others. The checkpoints must no longer list them, otherwise the
+     * next start would report them as lost.
+     */
+    void setAside() throws IOException {
+        for (TopicPartition each : torn) {
+            Path log = directory.pathOf(each);
+            if (hasRecords(log))
+                StrayLogs.rename(setup, log, each,
+                        "a power failure has taken its topic id or its first segment before it was ever flushed");
+            else
+                LogRemoval.mark(disk, log, each, setup.randomness()).remove();
         }
     }
 
-    /** Renames them. The checkpoints must no longer list them, otherwise the next start would report them as lost. */
-    void setAside() throws IOException {
-        for (TopicPartition each : torn)
-            StrayLogs.rename(setup, directory.pathOf(each), each,
-                    "a power failure has taken its topic id or its first segment before it was ever flushed");
+    /** Also counts segments with a further suffix. */
+    private boolean hasRecords(Path log) throws IOException {
+        for (String name : disk.names(log)) {
+            if (name.contains(SegmentFiles.LOG) && disk.size(log.resolve(name)) > 0)
+                return true;
+        }
+        return false;
     }
 }

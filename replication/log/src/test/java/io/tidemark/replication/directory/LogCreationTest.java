@@ -52,7 +52,7 @@ class LogCreationTest {
 
     @Test
     void crashesAfterACreationLoseNothingThatWasSyncedAndMixNoTopics() {
-        Seeds.forEach("log", 300, 20_000, new CreationCrashWorld()::accept);
+        Seeds.forEach("log-crash", 300, 20_000, new CreationCrashWorld()::accept);
     }
 
     @Test
@@ -160,12 +160,19 @@ class LogCreationTest {
     }
 
     @Test
-    void anEmptyLogWithATornTopicIdGetsThePresentOneAndLeavesNoStray() throws Exception {
-        open().create(PARTITION, new Uuid(2, 2));
-        failPowerTearingOnlyTheId();
+    void anEmptyLogWithATornTopicIdIsDeleted() throws Exception {
         open().create(PARTITION, TOPIC_ID);
-        assertThat(PartitionMetadata.read(disk, LOG)).isEqualTo(new PartitionMetadata(TOPIC_ID));
-        assertThat(disk.names(DATA)).noneMatch(name -> name.endsWith("-stray"));
+        failPowerTearingOnlyTheId();
+        assertThat(open().lostLogs()).isEmpty();
+        assertThat(disk.names(DATA)).noneMatch(name -> name.startsWith("t-"));
+    }
+
+    @Test
+    void withoutTheCheckpointsNoLogIsTakenForANewOne() throws Exception {
+        append(open().create(PARTITION, TOPIC_ID));
+        disk.delete(DATA.resolve(OffsetCheckpoint.RECOVERY_POINTS));
+        failPowerTearingOnlyTheId();
+        assertThat(open().partitions()).containsExactly(PARTITION);
     }
 
     @Test

@@ -129,7 +129,7 @@ final class LogCrashWorld {
         for (LogDirectory directory : opened.directories())
             require(directory.failure() == null, "offline: " + directory.failure());
         for (TopicPartition partition : opened.partitions())
-            opened.create(partition, TOPIC_ID); // as a broker does, so that a log without its id gets it
+            opened.create(partition, TOPIC_ID); // as a broker does, in case a crash has interrupted the creation
         store = opened;
         logs.clear();
         for (TopicPartition partition : models.keySet()) {

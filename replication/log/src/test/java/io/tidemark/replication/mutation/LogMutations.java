@@ -31,7 +31,7 @@ final class LogMutations {
                     "syncCreation(each.getValue());", ""),
             new Mutation("records without a topic id get the present one", CreationCrashWorld.class, 9,
                     DIRECTORY + "TornLogs",
-                    "hasRecords && !hasTopicId(log)", "false"),
+                    " || !PartitionMetadata.isReadable(disk, log)", ""),
             new Mutation("a new log that a power failure has taken counts as lost", CreationCrashWorld.class, 14,
                     DIRECTORY + "PreviousRun",
                     "!hasAllWrites()", "false"));

@@ -106,7 +106,8 @@ final class LogDirectories {
         while (true) {
             List<LogDirectory> before = Objects.requireNonNull(reserved.get());
             LogDirectory chosen = preferring(each -> each.equals(preferred), usable()).stream()
-                    .min(Comparator.comparingInt(each -> each.logCount() + Collections.frequency(before, each)))
+                    .min(Comparator
+                            .comparingInt(each -> each.logCount() + Collections.frequency(before, each)))
                     .orElseThrow(() -> new LogOfflineException(opened.keySet().iterator().next(),
                             new IOException("all log directories are offline")));
             List<LogDirectory> after = new ArrayList<>(before);

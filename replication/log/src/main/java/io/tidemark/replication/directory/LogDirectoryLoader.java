@@ -303,7 +303,8 @@ final class LogDirectoryLoader {
         disk.createDirectories(path);
         new PartitionMetadata(topicId).writeUnsynced(disk, path);
         LogEnvironment owner = setup.owners().apply(partition);
-        PartitionLog log = new LogRecovery(new SegmentFiles(path, owner.forTask(1), directory.failureListener()),
+        PartitionLog log = new LogRecovery(
+                new SegmentFiles(path, owner.forTask(1), directory.failureListener()),
                 setup.configs().apply(partition), LogRecovery.CheckpointedOffsets.NOTHING).createUnsynced();
         deferSyncs(log);
         log.transferTo(owner);

@@ -34,7 +34,8 @@ final class TornLogs {
     void takeFrom(List<TopicPartition> found) throws IOException {
         PreviousRun previousRun = directory.previousRun();
         // Without the checkpoint, logs of any age would look new.
-        if (previousRun.hasAllWrites() || !disk.exists(directory.path().resolve(OffsetCheckpoint.RECOVERY_POINTS)))
+        if (previousRun.hasAllWrites()
+                || !disk.exists(directory.path().resolve(OffsetCheckpoint.RECOVERY_POINTS)))
             return;
         for (TopicPartition each : found) {
             if (previousRun.checkpointedOffsets(each).mayBeOfNewLog() && isTorn(directory.pathOf(each)))

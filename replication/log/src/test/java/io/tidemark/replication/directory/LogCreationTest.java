@@ -71,7 +71,8 @@ class LogCreationTest {
         PartitionLog log = open().create(PARTITION, TOPIC_ID);
         synced.clear();
         append(log).flush();
-        assertThat(synced).containsExactly(ID_FILE, LOG, DATA, LOG.resolve("leader-epoch-checkpoint.tmp"), LOG,
+        assertThat(synced).containsExactly(ID_FILE, LOG, DATA, LOG.resolve("leader-epoch-checkpoint.tmp"),
+                LOG,
                 LOG.resolve(SEGMENT));
         synced.clear();
         append(log).flush();
@@ -131,14 +132,16 @@ class LogCreationTest {
         append(open().create(PARTITION, TOPIC_ID));
         failPowerTearingOnlyTheId();
         assertThat(open().create(PARTITION, TOPIC_ID).logEndOffset()).isZero();
-        String stray = disk.names(DATA).stream().filter(name -> name.endsWith("-stray")).findAny().orElseThrow();
+        String stray = disk.names(DATA).stream().filter(name -> name.endsWith("-stray")).findAny()
+                .orElseThrow();
         assertThat(disk.size(DATA.resolve(stray).resolve(SEGMENT))).isPositive();
     }
 
     @Test
     void aNewLogWhoseFirstSegmentAPowerFailureHasTakenDoesNotBeginLater() throws Exception {
         PartitionLog log = open().create(PARTITION, TOPIC_ID);
-        log.reconfigure(LogConfig.DEFAULT.with(new LogConfig.Rolling(100, Long.MAX_VALUE, 0, 1 << 20, 4_096)));
+        log.reconfigure(
+                LogConfig.DEFAULT.with(new LogConfig.Rolling(100, Long.MAX_VALUE, 0, 1 << 20, 4_096)));
         append(append(log));
         disk.delete(LOG.resolve(SEGMENT));
         disk.syncEverything();

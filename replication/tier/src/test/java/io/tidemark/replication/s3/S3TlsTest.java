@@ -63,7 +63,8 @@ class S3TlsTest {
     @Test
     void credentialsThatAreRefusedBeforeTheBodyIsReadAreReported() {
         BytesContent content = new BytesContent(new byte[(int) S3Upload.PART_BYTES]);
-        assertThatThrownBy(() -> run(store().addSanIpAddress("127.0.0.1"), true, store -> store.put("a", content)))
+        assertThatThrownBy(
+                () -> run(store().addSanIpAddress("127.0.0.1"), true, store -> store.put("a", content)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("refuses the node's credentials (SignatureDoesNotMatch)");
     }
@@ -80,7 +81,8 @@ class S3TlsTest {
         run(certificate, isTrusted, store -> store.read("a", 0, 1));
     }
 
-    private void run(CertificateBuilder certificate, boolean isTrusted, ThrowingConsumer<ObjectStore> operation)
+    private void run(CertificateBuilder certificate, boolean isTrusted,
+            ThrowingConsumer<ObjectStore> operation)
             throws Throwable {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(certificate.buildIssuedBy(authority).toKeyManagerFactory().getKeyManagers(), null, null);

@@ -7,9 +7,10 @@ import io.tidemark.replication.log.UnsyncedCreation;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -22,7 +23,7 @@ final class TornLogs {
     private final LogStore.Setup setup;
     private final Disk disk;
     private final LogDirectory directory;
-    private final List<TopicPartition> torn = new ArrayList<>();
+    private final Set<TopicPartition> torn = new LinkedHashSet<>();
 
     TornLogs(LogStore.Setup setup, LogDirectory directory) {
         this.setup = setup;

@@ -10,6 +10,7 @@ import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.Seeds;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
@@ -40,6 +41,11 @@ class SegmentDeletionTest {
                         throw e.getCause();
                     }
                 });
+    }
+
+    @Test
+    void aPowerFailureDuringACleanStartLeavesNoGap() {
+        Seeds.forEach(100, new CleanStartCrashWorld()::accept);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.tidemark.replication.mutation;
 
 import io.tidemark.replication.directory.CreationCrashWorld;
+import io.tidemark.replication.log.CleanStartCrashWorld;
 import io.tidemark.replication.log.DeletionCrashWorld;
 import io.tidemark.replication.log.LogSeedRunners;
 import io.tidemark.sim.mutation.Mutation;
@@ -82,8 +83,8 @@ final class LogMutations {
             new Mutation("the renames of removed segments are not synced",
                     LogSeedRunners.Crashes.class, 13, LOG + "SegmentDeletion",
                     "disk.syncDirectory(files.directory());\n        for (long", "for (long"),
-            new Mutation("a clean start deletes removed segments in any order", LogSeedRunners.Crashes.class,
-                    1241, LOG + "ClosedLogState", "new SegmentDeletion(files, removed, firstKept).mark();",
+            new Mutation("a clean start deletes removed segments in any order", CleanStartCrashWorld.class,
+                    0, LOG + "ClosedLogState", "new SegmentDeletion(files, removed, firstKept).mark();",
                     ""),
             new Mutation("recovery leaves a gap among removed segments", DeletionCrashWorld.class, 13,
                     LOG + "LogRecovery", "SegmentDeletion.recover(files, names, logs)", "false"));

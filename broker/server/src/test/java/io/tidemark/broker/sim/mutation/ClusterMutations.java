@@ -40,7 +40,7 @@ public final class ClusterMutations {
             new Mutation("the high watermark goes one too far", SeedRunner.class, 0,
                     ISR + "HighWatermark", "local.log().advanceHighWatermark(replicated);",
                     "local.log().advanceHighWatermark(Math.min(replicated + 1, local.log().logEndOffset()));"),
-            new Mutation("a follower truncates by its high watermark and not by epochs", SeedRunner.class, 25,
+            new Mutation("a follower truncates by its high watermark and not by epochs", SeedRunner.class, 57,
                     PARTITION + "EpochTruncation",
                     "EpochEndOffset own = log.endOffsetForEpoch(leader.leaderEpoch());",
                     "if (log.highWatermark() < log.logEndOffset()) return log.highWatermark();"

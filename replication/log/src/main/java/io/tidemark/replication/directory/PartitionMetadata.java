@@ -7,6 +7,7 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +36,16 @@ record PartitionMetadata(Uuid topicId) {
         file(disk, directory).write(text());
     }
 
-    /** As {@link #write}, but the caller must sync the directory. */
-    void writeUnnamed(Disk disk, Path directory) throws IOException {
-        file(disk, directory).writeUnnamed(text());
+    /** As {@link #write}, without a sync. A crash of the process leaves the whole file or none. */
+    void writeUnsynced(Disk disk, Path directory) throws IOException {
+        file(disk, directory).writeUnsynced(StandardCharsets.UTF_8.encode(text()));
     }
 
-    static AtomicFile file(Disk disk, Path directory) {
+    private static AtomicFile file(Disk disk, Path directory) {
         return new AtomicFile(disk, directory.resolve(FILE_NAME));
     }
 
-    String text() {
+    private String text() {
         return VERSION_KEY + " 0\n" + TOPIC_ID_KEY + " " + topicId;
     }
 
@@ -66,6 +67,15 @@ record PartitionMetadata(Uuid topicId) {
         }
     }
 
+    /** Whether a partition's directory has the file, and it is not torn or damaged. */
+    static boolean isReadable(Disk disk, Path directory) throws IOException {
+        try {
+            return read(disk, directory) != null;
+        } catch (CorruptStateFileException e) {
+            return false;
+        }
+    }
+
     private static String value(Path file, String[] lines, int index, String key)
             throws CorruptStateFileException {
         String line = index < lines.length ? lines[index] : "";
@@ -77,8 +87,8 @@ record PartitionMetadata(Uuid topicId) {
     }
 
     /**
-     * Returns whether a log belongs to a topic. A log without a topic id was created before ids existed, or a power
-     * failure has lost the id; it gets this one. Reads the file only once, since the id never changes.
+     * Returns whether a log belongs to a topic. A log without a topic id was created before ids existed, or a crash
+     * has interrupted its creation; it gets this one. Reads the file only once, since the id never changes.
      */
     static boolean claim(Disk disk, PartitionLog log, Uuid topicId) {
         try {

@@ -243,7 +243,7 @@ class ShardFetchSessionTest {
         ShardFetchSession session = sessions.open(follower(0), small);
         results.clear();
         it.run(() -> {
-            it.log.appendAsLeader(Batches.of(0, new byte[10]), 1, AppendOrigin.CLIENT);
+            it.log.append(Batches.of(it.scheduler.clock().wallMs(), new byte[10]), 1, AppendOrigin.CLIENT);
             it.log.write();
         });
         sessions.fetch(session, small);

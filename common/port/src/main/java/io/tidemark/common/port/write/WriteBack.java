@@ -129,11 +129,13 @@ final class WriteBack {
 
     /** Writes one piece in each task, so that a simulation can let time pass between them. */
     private void work() {
-        if (wholePieces.poll() instanceof DirtyTail tail) {
-            takePiece(tail, true);
-        } else if (excessBytes() > 0 && tails.poll() instanceof DirtyTail oldest) {
+        DirtyTail whole = wholePieces.poll();
+        DirtyTail oldest = whole == null && excessBytes() > 0 ? tails.poll() : null;
+        if (whole != null) {
+            takePiece(whole, /* onlyIfWhole= */ true);
+        } else if (oldest != null) {
             oldest.isQueued.set(false);
-            takePiece(oldest, false);
+            takePiece(oldest, /* onlyIfWhole= */ false);
         } else {
             workers.decrementAndGet();
             startWorker();

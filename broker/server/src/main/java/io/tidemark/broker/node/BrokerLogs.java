@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import java.util.Objects;
 import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
@@ -86,6 +87,7 @@ final class BrokerLogs {
                 environment.stop());
         try {
             LogStore store = LogStore.open(setup, config.logDirs(), config.nodeId(), clusterId);
+            refuseIfAllFailed(store);
             store.directories().forEach(each -> each.paceBy(disk.writesTo(each.path())));
             return store;
         } catch (LogDirectoryRefusedException e) {
@@ -95,6 +97,17 @@ final class BrokerLogs {
                                     : each.toString()))
                     .collect(Collectors.joining(" ")), e);
         }
+    }
+
+    /** The controllers would refuse such a broker too, but could not name the cause. */
+    private static void refuseIfAllFailed(LogStore store) throws NodeStartException {
+        if (store.directories().stream().anyMatch(each -> each.failure() == null))
+            return;
+        String reasons = store.directories().stream()
+                .map(each -> IoReason.of(Objects.requireNonNull(each.failure())) + ".")
+                .collect(Collectors.joining(" "));
+        store.close();
+        throw new NodeStartException("None of the log directories works. " + reasons, null);
     }
 
     /** Returns how many segments of one shard may have open files, so that neither descriptors nor the heap run out. */

@@ -59,7 +59,7 @@ final class UnstartedServices {
                 () -> false, new BrokerService() {});
     }
 
-    private static NodeConfig config(Path root) throws Exception {
+    static NodeConfig config(Path root) throws Exception {
         Path file = Files.write(root.resolve("server.properties"),
                 List.of("process.roles=broker", "node.id=1",
                         "listeners=PLAINTEXT://127.0.0.1:0", "controller.quorum.voters=9@127.0.0.1:9",

@@ -1,6 +1,5 @@
 package io.tidemark.broker.node;
 
-import java.util.Objects;
 import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
@@ -28,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

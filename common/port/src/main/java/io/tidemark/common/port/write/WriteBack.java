@@ -8,16 +8,14 @@ import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Limits the {@link DirtyBytes} of a log directory. It writes each whole piece of a file to the disk at once, so that no flush
- * fills the disk's queue. Above a quarter of its share it also writes the oldest of the other bytes. Once there is room for
- * less than half a share, the rate that it allows each writer falls, until they write together as fast as the disk does. So the
- * heaviest writers are slowed down first. Safe on any thread, without a lock.
+ * Limits the {@link DirtyBytes} of a log directory. Above a quarter of its share it writes the oldest ones to the disk. Once
+ * there is room for less than half a share, the rate that it allows each writer falls, until they write together as fast as
+ * the disk does. So the heaviest writers are slowed down first. Safe on any thread, without a lock.
  */
 final class WriteBack {
     /** How many pieces are written at once, at most. More would only delay the disk's reads and fsyncs. */
@@ -30,17 +28,15 @@ final class WriteBack {
     private static final long MAX_PIECE_BYTES = 4L << 20;
     private static final int PIECES_PER_SHARE = 16;
 
-    /** The growing end of a file that is not written back yet. */
+    /** The growing end of a file that is not written back yet. It is in the queue, or with one thread, unless it is empty. */
     static final class DirtyTail {
         private final Path file;
-        private final AtomicLong start;
-        private final AtomicLong end;
-        private final AtomicBoolean isQueued = new AtomicBoolean();
+        private final AtomicLong bytes = new AtomicLong();
+        private long position;
 
         DirtyTail(Path file, long position) {
             this.file = file;
-            start = new AtomicLong(position);
-            end = new AtomicLong(position);
+            this.position = position;
         }
     }
 
@@ -53,8 +49,6 @@ final class WriteBack {
     private final PendingWork pieces;
     private final HeavyLoadDetector load;
     private final Queue<DirtyTail> tails = new ConcurrentLinkedQueue<>();
-    /** Has a tail once for each piece that it has completed. */
-    private final Queue<DirtyTail> wholePieces = new ConcurrentLinkedQueue<>();
     private final AtomicInteger workers = new AtomicInteger();
 
     /** @param threads must accept {@link #THREADS} tasks */
@@ -72,16 +66,9 @@ final class WriteBack {
 
     void appended(DirtyTail tail, long bytes) {
         dirtyBytes.add(bytes);
-        long end = tail.end.addAndGet(bytes);
-        for (long piece = (end - bytes) / pieceBytes; piece < end / pieceBytes; piece++)
-            wholePieces.add(tail);
-        enqueue(tail);
-        startWorker();
-    }
-
-    private void enqueue(DirtyTail tail) {
-        if (tail.start.get() < tail.end.get() && !tail.isQueued.getAndSet(true))
+        if (tail.bytes.getAndAdd(bytes) == 0)
             tails.add(tail);
+        startWorker();
     }
 
     /** As {@link DirectoryWrites#bytesPerMs}. */
@@ -118,45 +105,36 @@ final class WriteBack {
         return dirtyBytes.get() - shareBytes / 4;
     }
 
-    /** One thread follows the appends. More only help while the disk is behind. */
     private void startWorker() {
         int running = workers.get();
-        boolean isNeeded = (running == 0 && !wholePieces.isEmpty())
-                || (excessBytes() > (running + 1) * pieceBytes && !tails.isEmpty());
-        if (running < THREADS && isNeeded && workers.compareAndSet(running, running + 1))
+        if (running < THREADS && excessBytes() > (running + 1) * pieceBytes && !tails.isEmpty()
+                && workers.compareAndSet(running, running + 1))
             threads.execute(this::work);
     }
 
     /** Writes one piece in each task, so that a simulation can let time pass between them. */
     private void work() {
-        DirtyTail whole = wholePieces.poll();
-        DirtyTail oldest = whole == null && excessBytes() > 0 ? tails.poll() : null;
-        if (whole != null) {
-            takePiece(whole, /* onlyIfWhole= */ true);
-        } else if (oldest != null) {
-            oldest.isQueued.set(false);
-            takePiece(oldest, /* onlyIfWhole= */ false);
-        } else {
-            workers.decrementAndGet();
-            startWorker();
+        DirtyTail oldest = excessBytes() > 0 ? tails.poll() : null;
+        if (oldest != null) {
+            takePiece(oldest);
+            threads.execute(this::work);
             return;
         }
-        threads.execute(this::work);
+        workers.decrementAndGet();
+        startWorker();
     }
 
     /** Returns the tail to the queue first, so that several threads can work on a single busy file. */
-    private void takePiece(DirtyTail tail, boolean onlyIfWhole) {
-        long start = tail.start.get();
-        long pieceEnd = start - start % pieceBytes + pieceBytes;
-        long end = onlyIfWhole ? pieceEnd : Math.min(pieceEnd, tail.end.get());
-        boolean isTaken = start < end && end <= tail.end.get() && tail.start.compareAndSet(start, end);
-        enqueue(tail);
-        if (!isTaken)
-            return;
+    private void takePiece(DirtyTail tail) {
+        long position = tail.position;
+        long bytes = Math.min(pieceBytes, tail.bytes.get());
+        tail.position += bytes;
+        if (tail.bytes.addAndGet(-bytes) > 0)
+            tails.add(tail);
         startWorker();
-        load.written(end - start);
-        pieces.run(() -> write(tail.file, start, end - start));
-        dirtyBytes.remove(end - start);
+        load.written(bytes);
+        pieces.run(() -> write(tail.file, position, bytes));
+        dirtyBytes.remove(bytes);
     }
 
     private void write(Path file, long position, long bytes) {

@@ -242,20 +242,6 @@ class PacedDiskTest {
     }
 
     @Test
-    void wholePiecesAreWrittenBackLongBeforeTheShareIsUsed() throws Exception {
-        thawed.complete(null);
-        disk = new PacedDisk(new FreezingDisk(), List.of(healthy), shards.all(),
-                new WriteLimits(1_024 * MIB, false, 20, 2 * MIB, 1, false), SystemClock.INSTANCE, FAULTS);
-        DirectoryWrites paced = disk.writesTo(healthy);
-        append(healthy.resolve("small.log"), new byte[3 * MIB]);
-        append(healthy.resolve("large.log"), new byte[9 * MIB]);
-        while (paced.dirtyBytes() > 4 * MIB && !Thread.interrupted())
-            Thread.onSpinWait();
-        assertThat(writtenBack).hasValue(8L * MIB);
-        assertThat(paced.dirtyBytes()).isEqualTo(4L * MIB);
-    }
-
-    @Test
     void burstBeyondTheShareIsNeitherSlowedDownNorStalledWhileTheSystemHasRoom() throws Exception {
         disk = new PacedDisk(new FreezingDisk(), List.of(healthy), shards.all(),
                 new WriteLimits(16 * MIB, true, 20, 2 * MIB, 1, true), SystemClock.INSTANCE, FAULTS);

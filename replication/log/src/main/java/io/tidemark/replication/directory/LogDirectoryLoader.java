@@ -198,10 +198,6 @@ final class LogDirectoryLoader {
             directory.register(partition, log);
         } catch (CancellationException stopping) {
             LOG.info("Interrupted the recovery of the log of {}; the next start will repeat it", partition);
-        } catch (LogOfflineException e) {
-            // The failure of the directory has been reported, perhaps by another thread.
-            if (directory.failure() == null)
-                throw e;
         } catch (DamagedLogException e) {
             LOG.error("Failed to open the log of {}; skipping it: {}", partition, e.getMessage());
             directory.lost().addMissing(partition,

@@ -34,7 +34,7 @@ final class AbsentLogs {
             for (int number = 0; number < topic.partitions().size(); number++) {
                 PartitionImage partition = topic.partitions().get(number);
                 TopicPartition name = new TopicPartition(topic.name(), number);
-                if (!partition.isLeaderCandidate(brokerId) || store.log(name) != null)
+                if (!partition.isLeaderCandidate(brokerId) || store.directoryOf(name) != null)
                     continue;
                 // The log of an undeleted topic may still have another name; KeptReplicas looks for it.
                 if (KeptReplicas.wasDeleted(image, topic.id(), number))

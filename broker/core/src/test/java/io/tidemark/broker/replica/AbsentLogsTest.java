@@ -1,6 +1,7 @@
 package io.tidemark.broker.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -14,7 +15,12 @@ import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import io.tidemark.common.port.Disk;
+import io.tidemark.replication.log.LogOfflineException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -70,6 +76,45 @@ class AbsentLogsTest {
         assertThat(check(restart("/a"), false).lostLogs()).containsExactly(ABSENT);
     }
 
+    @Test
+    void aLogInADirectoryThatFailsDuringTheStartIsNeitherLostNorReplaced() throws Exception {
+        LogStore store = check(restartWithUnreadableLog(), true);
+        assertThat(store.lostLogs()).isEmpty();
+        assertThat(store.partitions()).contains(ABSENT);
+        assertThat(store.directoryOf(ABSENT)).isSameAs(store.directories().getLast());
+        assertThatThrownBy(() -> store.create(ABSENT, TOPIC)).isInstanceOf(LogOfflineException.class);
+        assertThat(disk.exists(Path.of("/a/t-1"))).isFalse();
+
+        LogStore repaired = check(restart("/a", "/b"), true);
+        assertThat(repaired.lostLogs()).isEmpty();
+        assertThat(repaired.create(ABSENT, TOPIC).directory()).isEqualTo(Path.of("/b/t-1"));
+    }
+
+    @Test
+    void aLaterTopicOfTheSameNameGetsALogInADirectoryThatWorks() throws Exception {
+        LogStore store = restartWithUnreadableLog();
+        assertThatThrownBy(() -> store.create(ABSENT, TOPIC)).isInstanceOf(LogOfflineException.class);
+        assertThat(store.create(ABSENT, new Uuid(2, 2)).directory()).isEqualTo(Path.of("/a/t-1"));
+    }
+
+    /** Creates the second partition in the second directory, and starts without the right to read it. */
+    private LogStore restartWithUnreadableLog() throws Exception {
+        LogStore store = restart("/a", "/b");
+        store.create(ABSENT, TOPIC, store.directories().getLast());
+        store.closeCleanly(1);
+        Disk denying = (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class},
+                (_, method, arguments) -> {
+                    if (arguments != null && arguments[0] instanceof Path path && path.startsWith("/b/t-1"))
+                        throw new AccessDeniedException(path.toString());
+                    try {
+                        return method.invoke(disk, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+        return restart(denying, "/a", "/b");
+    }
+
     /** @param isEligible whether the broker is an eligible leader replica, or only the last known leader */
     private static LogStore check(LogStore store, boolean isEligible) {
         AbsentLogs.addToLost(store, ClusterImage.EMPTY.replay(List.of(Events.topic(TOPIC, "t"),
@@ -85,13 +130,17 @@ class AbsentLogsTest {
     }
 
     private LogStore restart(String... directories) throws LogDirectoryRefusedException {
+        return restart(disk, directories);
+    }
+
+    private LogStore restart(Disk seen, String... directories) throws LogDirectoryRefusedException {
         disk.processCrash();
         disk.restart();
         SimulatedClock clock = new SimulatedClock();
         FailingFaultHandler faults = new FailingFaultHandler();
-        LogEnvironment owner = new LogEnvironment(disk, clock, random, faults, 10);
+        LogEnvironment owner = new LogEnvironment(seen, clock, random, faults, 10);
         return LogStore.open(
-                new LogStore.Setup(disk, clock, random, faults, _ -> owner, _ -> LogConfig.DEFAULT, 1),
+                new LogStore.Setup(seen, clock, random, faults, _ -> owner, _ -> LogConfig.DEFAULT, 1),
                 Stream.of(directories).map(Path::of).toList(), SELF, "cluster");
     }
 }

@@ -74,6 +74,9 @@ final class LogDirectoryLoader {
     private final Map<Path, TopicPartition> copies = new LinkedHashMap<>();
     private final List<PartitionDirectoryName> kept = new ArrayList<>();
 
+    /** The partitions whose directories {@link #run} has found. */
+    private final List<TopicPartition> found = new ArrayList<>();
+
     /**
      * Aborts the opening. After a clean shutdown it is never set: logs open fast then, and can be closed cleanly again.
      */
@@ -96,21 +99,32 @@ final class LogDirectoryLoader {
             // A killed process may have created a directory that is visible but not synced.
             if (!directory.wasCleanlyStopped())
                 setup.disk().syncDirectory(directory.path());
-            List<TopicPartition> partitions = new ArrayList<>();
             for (Disk.Entry entry : setup.disk().list(directory.path())) {
                 if (entry.isDirectory())
-                    classify(entry.name(), partitions);
+                    classify(entry.name());
             }
-            torn.takeFrom(partitions);
-            previousRun.retainOnly(partitions);
+            torn.takeFrom(found);
+            previousRun.retainOnly(found);
             exactStarts = previousRun.readExactStarts();
             if (BrokerEpochMarker.isOfEarlierRelease(setup.disk(), directory.path()))
-                clearGaplessMarkers(partitions);
-            openAll(partitions);
+                clearGaplessMarkers(found);
+            openAll(found);
             stop.check(); // Before writing anything that depends on all logs.
         } catch (IOException e) {
             directory.fail(e);
         }
+    }
+
+    LogDirectory directory() {
+        return directory;
+    }
+
+    /** The partitions that have a log in the directory, if it has failed; some of them may be open. */
+    List<TopicPartition> offlinePartitions() {
+        if (directory.failure() == null)
+            return List.of();
+        return Stream.concat(found.stream(), previousRun.partitions().stream())
+                .filter(each -> !directory.lost().partitions().contains(each)).toList();
     }
 
     /** An earlier release keeps the marker when it writes a gap, which a recovery would then take for damage. */
@@ -124,12 +138,12 @@ final class LogDirectoryLoader {
         }
     }
 
-    private void classify(String name, List<TopicPartition> partitions) throws IOException {
+    private void classify(String name) throws IOException {
         PartitionDirectoryName parsed = PartitionDirectoryName.parse(name);
         if (parsed == null || parsed.topicPartition().topic().equals(METADATA_TOPIC))
             return;
         switch (parsed.role()) {
-            case LOG -> partitions.add(parsed.topicPartition());
+            case LOG -> found.add(parsed.topicPartition());
             case DELETE -> {
                 if (parsed.deleteAtMs() > setup.clock().wallMs())
                     directory.removals().add(parsed);
@@ -198,6 +212,10 @@ final class LogDirectoryLoader {
             directory.register(partition, log);
         } catch (CancellationException stopping) {
             LOG.info("Interrupted the recovery of the log of {}; the next start will repeat it", partition);
+        } catch (LogOfflineException e) {
+            // The failure of the directory has been reported, perhaps by another thread.
+            if (directory.failure() == null)
+                throw e;
         } catch (DamagedLogException e) {
             LOG.error("Failed to open the log of {}; skipping it: {}", partition, e.getMessage());
             directory.lost().addMissing(partition,

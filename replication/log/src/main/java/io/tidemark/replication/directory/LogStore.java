@@ -70,7 +70,12 @@ public final class LogStore implements AutoCloseable {
     private final Setup setup;
     private final LogDirectories directories;
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
+
+    /** Has all partitions of {@link #logs}, and those whose directory failed before their log was opened. */
     private final Map<TopicPartition, LogDirectory> directoryOf = new ConcurrentHashMap<>();
+
+    /** For a log that was not opened, the first topic that has asked for it, since its own id cannot be read. */
+    private final Map<TopicPartition, Uuid> presumedTopics = new ConcurrentHashMap<>();
     private final Set<TopicPartition> preparedDeletions = ConcurrentHashMap.newKeySet();
     private final LogMoves moves;
     private final KeptLogs kept;
@@ -120,6 +125,8 @@ public final class LogStore implements AutoCloseable {
         Set<TopicPartition> lost = lostLogs();
         loaders.forEach(each -> each.resolveUnfinishedCopies(
                 partition -> logs.containsKey(partition) && !lost.contains(partition)));
+        loaders.forEach(each -> each.offlinePartitions()
+                .forEach(partition -> directoryOf.putIfAbsent(partition, each.directory())));
     }
 
     private void addFound(DuplicateLog found) {
@@ -229,14 +236,14 @@ public final class LogStore implements AutoCloseable {
         return directories.isCordoned(directory);
     }
 
-    /** The log of a partition, or null if there is none. */
+    /** The log of a partition, or null if there is none or it was not opened. */
     public @Nullable PartitionLog log(TopicPartition partition) {
         return logs.get(partition);
     }
 
-    /** The partitions that have a log. */
+    /** The partitions that have a log, also one that a failed directory has kept from being opened. */
     public List<TopicPartition> partitions() {
-        return List.copyOf(logs.keySet());
+        return List.copyOf(directoryOf.keySet());
     }
 
     /** The directory of a partition's log, or null if there is none. */
@@ -249,7 +256,7 @@ public final class LogStore implements AutoCloseable {
      * log of another topic with the same name is kept as a stray; nobody may own it any more. A power failure may take
      * a new log until its {@link PartitionLog#creation} is synced.
      *
-     * @throws LogOfflineException if no directory is online
+     * @throws LogOfflineException if no directory is online, or the partition's log is in one that is not
      */
     public PartitionLog create(TopicPartition partition, Uuid topicId) {
         return create(partition, topicId, null);
@@ -269,6 +276,7 @@ public final class LogStore implements AutoCloseable {
                 existing.transferTo(owner);
             return existing;
         }
+        refuseIfUnopened(partition, topicId);
         while (true) {
             LogDirectory directory = directories.reserve(preferred);
             try {
@@ -279,6 +287,15 @@ public final class LogStore implements AutoCloseable {
                 directories.release(directory);
             }
         }
+    }
+
+    /** An empty log in another directory would hide the records of one that could not be opened. */
+    private void refuseIfUnopened(TopicPartition partition, Uuid topicId) {
+        LogDirectory directory = directoryOf.get(partition);
+        IOException failure = directory == null ? null : directory.failure();
+        if (directory != null && failure != null
+                && presumedTopics.computeIfAbsent(partition, _ -> topicId).equals(topicId))
+            throw new LogOfflineException(directory.pathOf(partition), failure);
     }
 
     private PartitionLog createIn(LogDirectory directory, TopicPartition partition, Uuid topicId)

@@ -113,6 +113,11 @@ final class PreviousRun {
         for (TopicPartition each : partitions) known.putIfAbsent(each, CheckpointedOffsets.NOTHING);
     }
 
+    /** The partitions that the checkpoints list, without those that the start has found missing. */
+    Set<TopicPartition> partitions() {
+        return Set.copyOf(known.keySet());
+    }
+
     /** Removes the offsets of a deleted log: a later log of the same partition is another. */
     void remove(TopicPartition partition) {
         known.remove(partition);

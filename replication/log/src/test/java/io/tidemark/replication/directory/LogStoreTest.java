@@ -198,6 +198,22 @@ class LogStoreTest {
         }
     }
 
+    /** Another thread may find an unreadable log in the same directory at any moment. */
+    @Test
+    void aDirectoryThatFailsWhileALogIsOpenedDoesNotEndTheStart() throws Exception {
+        try (LogStore store = open("a")) {
+            store.create(new TopicPartition("t", 0), TOPIC_ID);
+            LogDirectory directory = store.directories().getFirst();
+            IOException failure = new IOException("on purpose");
+            new LogDirectoryLoader(new LogStore.Setup(disk, SystemClock.INSTANCE, SystemRandomness.INSTANCE,
+                    faults, _ -> {
+                        directory.fail(failure);
+                        return owner;
+                    }, _ -> config, 1), directory).run();
+            assertThat(directory.failure()).isSameAs(failure);
+        }
+    }
+
     /** Runs something in the moment in which a checkpoint of the log start offsets is written. */
     private static Disk duringLogStartCheckpoint(Runnable what) {
         return before("rename", OffsetCheckpoint.LOG_START_OFFSETS, what);

@@ -6,7 +6,7 @@ import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.admin.text.Durations;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.Iterator;
 import org.apache.kafka.common.acl.AclOperation;

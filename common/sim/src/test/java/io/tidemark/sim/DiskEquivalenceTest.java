@@ -6,7 +6,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Disk.Entry;
 import io.tidemark.common.port.Disk.Mode;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

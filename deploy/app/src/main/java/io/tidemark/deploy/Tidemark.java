@@ -1,7 +1,7 @@
 package io.tidemark.deploy;
 
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.common.port.HostNames;
+import io.tidemark.common.peer.HostNames;
 import io.tidemark.deploy.container.ConflictingSettings;
 import io.tidemark.deploy.node.NodeCommand;
 import io.tidemark.deploy.node.NodeProcess;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.coordinator;
 
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;

@@ -1,10 +1,10 @@
 package io.tidemark.broker.coordinator;
 
 import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;

@@ -2,7 +2,7 @@ package io.tidemark.broker.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

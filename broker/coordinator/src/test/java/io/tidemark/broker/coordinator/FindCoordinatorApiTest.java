@@ -8,7 +8,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

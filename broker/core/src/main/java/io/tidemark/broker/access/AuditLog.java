@@ -4,7 +4,7 @@ import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.LogLimiter;
+import io.tidemark.common.task.LogLimiter;
 import io.tidemark.common.text.Printable;
 import java.net.InetAddress;
 import java.time.Duration;

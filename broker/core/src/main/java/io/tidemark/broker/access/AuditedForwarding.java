@@ -2,9 +2,9 @@ package io.tidemark.broker.access;
 
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
+import io.tidemark.common.task.Outcome;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateTopicsRequestData;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.api;
 
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.task.Countdown;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

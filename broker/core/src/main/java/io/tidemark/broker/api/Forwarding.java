@@ -1,9 +1,9 @@
 package io.tidemark.broker.api;
 
 import io.tidemark.common.access.AccessSettings;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
+import io.tidemark.common.task.Outcome;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;

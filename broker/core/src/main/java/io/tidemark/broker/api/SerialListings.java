@@ -1,8 +1,8 @@
 package io.tidemark.broker.api;
 
 import io.tidemark.broker.net.Responder;
-import io.tidemark.common.port.AsyncSemaphore;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.AsyncSemaphore;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 

@@ -4,7 +4,7 @@ import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.tidemark.broker.fetch;
 
 import io.tidemark.broker.fetch.TopicResolver.Resolved;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Shard;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;

@@ -5,7 +5,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.ThreadKeys;
-import io.tidemark.common.port.Backoff;
+import io.tidemark.common.task.Backoff;
 
 /**
  * The settings with which followers fetch.

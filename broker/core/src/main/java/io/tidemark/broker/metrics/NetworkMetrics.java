@@ -12,7 +12,7 @@ import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.metrics.RecentValues;
 import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.system.EventLoopShard;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

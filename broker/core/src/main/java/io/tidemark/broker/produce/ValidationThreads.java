@@ -1,7 +1,7 @@
 package io.tidemark.broker.produce;
 
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.system.ShardGroup;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 

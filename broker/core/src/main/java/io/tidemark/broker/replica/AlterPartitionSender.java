@@ -1,8 +1,8 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.common.metadata.image.BrokerIds;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.metadata.IsrMember;
 import io.tidemark.replication.metadata.IsrProposal;

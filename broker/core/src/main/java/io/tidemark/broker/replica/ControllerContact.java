@@ -1,7 +1,7 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.common.peer.Allowance;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.controller.call.LeaseTerms;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.common.budget.MemoryAccount;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.TopicsImage;
-import io.tidemark.common.port.MemoryAccount;
-import io.tidemark.common.port.MemoryBudget;
 
 /**
  * Counts the heap of this broker's replicas, of their segments and of the topics in the metadata, and computes how many

@@ -1,7 +1,7 @@
 package io.tidemark.broker.replica;
 
-import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;

@@ -1,8 +1,8 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.partition.Partition;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.replica;
 
-import io.tidemark.common.port.PacedExecutor;
+import io.tidemark.common.task.PacedExecutor;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogRemoval;
 import io.tidemark.replication.directory.LogStore;

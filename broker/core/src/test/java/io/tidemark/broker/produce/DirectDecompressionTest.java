@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.tidemark.broker.produce.BatchValidation.Invalid;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Acceptance;
 import io.tidemark.replication.log.LogConfig.RecordRules;

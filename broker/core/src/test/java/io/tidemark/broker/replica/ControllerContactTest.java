@@ -2,7 +2,7 @@ package io.tidemark.broker.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.peer.Allowance;
 import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.concurrent.TimeUnit;

@@ -7,7 +7,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.PartitionCreated;
-import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.peer.Allowance;
 import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.throttle.Throttled;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.tidemark.broker.http;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
-import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.system.OutOfMemory;
 import java.util.concurrent.CompletionException;
 import org.slf4j.LoggerFactory;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.metrics.ValuesUnavailableException;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.sim.LoggedLines;
 import java.io.IOException;
 import java.io.InputStream;

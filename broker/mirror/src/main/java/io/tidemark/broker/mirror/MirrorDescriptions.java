@@ -9,7 +9,7 @@ import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirroredTopicDescription;
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.task.Countdown;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

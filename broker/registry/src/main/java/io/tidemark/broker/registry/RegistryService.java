@@ -15,13 +15,13 @@ import io.tidemark.broker.registry.validation.RegistryValidation;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.StateKind;
 import io.tidemark.common.schema.parse.SchemaParser;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.system.BoundedPool;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
 

@@ -1,16 +1,16 @@
 package io.tidemark.broker.deleted;
 
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.metadata.image.DeletionsImage;
 import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.MemoryBudget;
-import io.tidemark.common.port.StateKind;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import java.io.IOException;

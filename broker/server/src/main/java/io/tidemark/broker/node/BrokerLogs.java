@@ -1,17 +1,17 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.placement.ShardPlacement;
+import io.tidemark.common.budget.MemoryBudgets;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.config.key.ThreadKeys;
+import io.tidemark.common.disk.PacedDisk;
+import io.tidemark.common.disk.WriteLimits;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.IoReason;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.ProcessFiles;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.StateKind;
-import io.tidemark.common.port.write.PacedDisk;
-import io.tidemark.common.port.write.WriteLimits;
+import io.tidemark.common.system.IoReason;
+import io.tidemark.common.system.ProcessFiles;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;

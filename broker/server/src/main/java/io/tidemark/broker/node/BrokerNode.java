@@ -18,6 +18,8 @@ import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.recovery.RecoveryFiles;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.budget.MemoryBudgets;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
@@ -28,13 +30,11 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.peer.HostNames;
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.HostNames;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.StateKind;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.client.BootstrapSearch;
@@ -150,8 +150,8 @@ final class BrokerNode {
     }
 
     private RpcTransport transport() {
-        return new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
-                tls.controllers(), logins, handshake, new RpcCounters(),
+        return new RpcTransport(shard().eventLoop(), workers, lookups, environment.peers(),
+                RpcCallServer.TYPES, tls.controllers(), logins, handshake, new RpcCounters(),
                 TlsTransition.of(config));
     }
 
@@ -198,7 +198,7 @@ final class BrokerNode {
                 new NodeContext(config, environment, shards, placement, shard(), opened, io, lookups, images,
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started::forward),
                                 () -> images.settings().broker(), this::validate, io),
-                        tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
+                        tls, security.authentication(), LinkSecurity.of(config.listeners(), security, environment.peers()),
                         budgets, plugins, controllerStart),
                 new MirrorForwarding(shard(), started::forward, images), network, () -> isStopping,
                 slowDisks());

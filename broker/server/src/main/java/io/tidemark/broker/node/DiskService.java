@@ -6,7 +6,7 @@ import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.metrics.MetricFamily;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.system.BoundedPool;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.space.DiskSpace;
 import io.tidemark.replication.space.DiskStatus;

@@ -6,8 +6,8 @@ import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.QuorumKeys;
-import io.tidemark.common.port.HostNames;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.peer.HostNames;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.controller.identity.IdentityRefused;
 import io.tidemark.controller.node.ControllerNode;
 import io.tidemark.controller.raft.RaftRefused;
@@ -118,7 +118,7 @@ public final class Node {
             return ControllerNode.start(config,
                     new ControllerNode.Environment(environment.disk(), environment.clock(),
                             environment.randomness(), environment.faults(), environment.stop(),
-                            environment.allowance(),
+                            environment.peers(), environment.allowance(),
                             () -> environment.diskLatency().report(config.nodeId()).toByteString()));
         } catch (IOException | RaftRefused | IdentityRefused e) {
             throw new NodeStartException("Failed to start the controller: " + IoReason.of(e), e);

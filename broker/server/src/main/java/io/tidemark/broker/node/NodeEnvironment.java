@@ -3,14 +3,14 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.broker.clock.ClusterClock;
 import io.tidemark.broker.latency.DiskLatency;
-import io.tidemark.common.port.BallastDisk;
+import io.tidemark.common.disk.BallastDisk;
+import io.tidemark.common.peer.Allowance;
+import io.tidemark.common.peer.PeerNetwork;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.delay.Allowance;
-import io.tidemark.common.port.delay.RoundTripTimes;
+import io.tidemark.common.task.StopRequest;
 
 /**
  * The machine and the process that a node runs in.
@@ -22,19 +22,18 @@ import io.tidemark.common.port.delay.RoundTripTimes;
  * @param stop the request to stop the node, which also cancels a start
  */
 public record NodeEnvironment(BallastDisk disk, DiskLatency diskLatency, ClusterClock clock,
-        Randomness randomness,
-        FaultHandler faults,
-        LogLevels logLevels, String version, StopRequest stop, Allowance allowance) {
+        Randomness randomness, FaultHandler faults, LogLevels logLevels, String version, StopRequest stop,
+        PeerNetwork peers, Allowance allowance) {
     public NodeEnvironment(Disk disk, Clock clock, Randomness randomness, FaultHandler faults,
             LogLevels logLevels, String version, StopRequest stop) {
-        this(disk, new DiskLatency(clock), clock, randomness, faults, logLevels, version, stop);
+        this(disk, new DiskLatency(clock), clock, randomness, faults, logLevels, version, stop,
+                new PeerNetwork(clock));
     }
 
     private NodeEnvironment(Disk disk, DiskLatency latency, Clock clock, Randomness randomness,
-            FaultHandler faults,
-            LogLevels logLevels, String version, StopRequest stop) {
+            FaultHandler faults, LogLevels logLevels, String version, StopRequest stop, PeerNetwork peers) {
         this(new BallastDisk(latency.metered(disk)), latency,
-                new ClusterClock(clock, RoundTripTimes.OF_NODES::congestionMs), randomness, faults,
-                logLevels, version, stop, new Allowance(clock, RoundTripTimes.OF_NODES::congestionMs));
+                new ClusterClock(clock, peers.roundTrips()::congestionMs), randomness, faults, logLevels,
+                version, stop, peers, new Allowance(clock, peers.roundTrips()::congestionMs));
     }
 }

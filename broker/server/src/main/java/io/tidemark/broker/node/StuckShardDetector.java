@@ -1,9 +1,9 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Countdown;
-import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.common.task.Countdown;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;

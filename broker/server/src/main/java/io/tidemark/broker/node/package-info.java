@@ -21,7 +21,7 @@
  * <p>{@code BrokerNode} has that order. What a broker does between its start and its stop is divided into services; a
  * new one is a line in the list of {@code BrokerServices}.
  *
- * <p>A {@link io.tidemark.common.port.StopRequest} cancels the start in each of these states; the node is then closed
+ * <p>A {@link io.tidemark.common.task.StopRequest} cancels the start in each of these states; the node is then closed
  * as in any other stop.
  *
  * <p><b>Threads.</b> Starting and stopping block the thread that runs the node. In between, the shards own the state.

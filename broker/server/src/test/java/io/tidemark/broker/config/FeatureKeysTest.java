@@ -12,7 +12,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.StepSize;
 import io.tidemark.controller.decision.config.IncrementalAlterConfigs;

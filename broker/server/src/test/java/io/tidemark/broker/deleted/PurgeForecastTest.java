@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.StateKind;
 import io.tidemark.common.status.DeletionOutlook;
 import io.tidemark.common.status.DisplacedTopic;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.TopicOutlook;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.directory.LogDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.tidemark.broker.access.OperationClient;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.status.SlowDisks;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;

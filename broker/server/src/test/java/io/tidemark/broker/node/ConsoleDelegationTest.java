@@ -16,12 +16,13 @@ import io.tidemark.common.admin.redrive.BoundedRedrive;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.peer.PeerNetwork;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.sim.FailingFaultHandler;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -250,7 +251,7 @@ class ConsoleDelegationTest {
         String clusterId = admin.describeCluster().clusterId().get();
         return new UserClients(new LinkEnvironment(config, this::settings, () -> clusterId,
                 () -> Stream.of(new org.apache.kafka.common.Node(1, "127.0.0.1", port)),
-                Runnable::run, LinkSecurity.NONE, SystemClock.INSTANCE, faults), MAX_RESPONSE_BYTES);
+                Runnable::run, LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SystemClock.INSTANCE, faults), MAX_RESPONSE_BYTES);
     }
 
     private DynamicBrokerConfig settings() {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.common.config.ConfigLoader;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.sim.FailingFaultHandler;
 import java.net.ServerSocket;

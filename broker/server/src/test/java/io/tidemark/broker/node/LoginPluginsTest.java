@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.common.config.ConfigLoader;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.common.sasl.SampleLoginPlugins;
 import io.tidemark.common.sasl.SampleLoginPlugins.EmployeeBuilder;
 import io.tidemark.common.sasl.SampleLoginPlugins.UserDirectory;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.common.tls.TestAuthority;
 import io.tidemark.sim.FailingFaultHandler;
 import java.io.DataInputStream;

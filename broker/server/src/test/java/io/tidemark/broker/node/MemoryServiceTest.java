@@ -3,9 +3,9 @@ package io.tidemark.broker.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.access.OperationClient;
-import io.tidemark.common.port.MemoryBudget;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.StateKind;
+import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudgets;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.status.BudgetUse;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.sim.LoggedLines;

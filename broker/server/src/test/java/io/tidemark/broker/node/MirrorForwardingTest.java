@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorResponse;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,6 +15,8 @@ import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.budget.MemoryBudgets;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -23,14 +25,13 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.StateKind;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.task.Outcome;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.AppendOrigin;
@@ -112,7 +113,7 @@ final class ObstructedBroker implements AutoCloseable {
                         io,
                         images,
                         new ForwardingToController(shards.shard(0), (_, _, done) -> done.accept(failure())),
-                        tls, security.authentication(), LinkSecurity.NONE, budgets, BrokerPlugins.NONE,
+                        tls, security.authentication(), LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), budgets, BrokerPlugins.NONE,
                         Optional::empty),
                 (_, _, _) -> {}, network, () -> false, new BrokerService() {});
         router = services.router();

@@ -9,7 +9,7 @@ import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.client.BrokerDescription;
 import io.tidemark.controller.client.ClientEnvironment;
 import io.tidemark.controller.client.ControllerClient;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.key.SecurityKeys;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.tidemark.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.EventLoopShard;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SimulatedClock;

@@ -10,15 +10,16 @@ import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.budget.MemoryBudgets;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.StateKind;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
@@ -52,7 +53,7 @@ final class UnstartedServices {
                             throw new AssertionError(key + " was forwarded");
                         }, BrokerTls.load(config, null),
                         security.authentication(),
-                        LinkSecurity.NONE, MemoryBudgets.unlimited(), BrokerPlugins.NONE, Optional::empty),
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), MemoryBudgets.unlimited(), BrokerPlugins.NONE, Optional::empty),
                 (_, _, _) -> {},
                 new ClientNetwork(config, new ConnectionHosts(shards), environment.clock(), security,
                         MemoryBudgets.unlimited().of(StateKind.CONNECTIONS)),

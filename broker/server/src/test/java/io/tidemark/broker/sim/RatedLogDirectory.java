@@ -1,9 +1,9 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.common.disk.PacedDisk;
+import io.tidemark.common.disk.WriteLimits;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.write.PacedDisk;
-import io.tidemark.common.port.write.WriteLimits;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;

@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.access.OperationClient;
 import io.tidemark.broker.api.TestBroker;
-import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.UnprotectedTopic;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.sim.SimulatedClock;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,11 +5,11 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.backup.BackupCoordinator;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.DataSize;
-import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.BackupStatus;
 import io.tidemark.common.status.JobProgress;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 
 /** Runs the requests of one command, and shows their progress on the terminal. */

@@ -16,7 +16,7 @@ import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.balance.CopyRateControl;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

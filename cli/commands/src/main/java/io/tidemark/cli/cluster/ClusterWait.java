@@ -4,7 +4,7 @@ import io.tidemark.cli.Progress;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.PollingPause;
 import io.tidemark.common.admin.cluster.RepeatableRequest;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;

@@ -16,7 +16,7 @@ import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.registry.TaggedPayload;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;

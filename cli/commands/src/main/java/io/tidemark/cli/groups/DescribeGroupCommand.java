@@ -10,7 +10,7 @@ import io.tidemark.common.admin.groups.KnownGroup.Share;
 import io.tidemark.common.admin.groups.KnownGroup.Streams;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;

@@ -15,7 +15,7 @@ import io.tidemark.common.admin.redrive.RedriveRun;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;

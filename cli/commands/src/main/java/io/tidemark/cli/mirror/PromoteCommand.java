@@ -13,7 +13,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.mirror.CopyProgress;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.text.ConsoleText;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.SystemRandomness;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.Table;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

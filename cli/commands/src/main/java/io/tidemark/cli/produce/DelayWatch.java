@@ -5,7 +5,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.health.ClusterDiagnosis;
 import io.tidemark.common.admin.health.read.ClusterReader;
 import io.tidemark.common.admin.text.ConsoleText;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Set;

@@ -12,7 +12,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.records.KeyPlacement;
 import io.tidemark.common.admin.records.KeyPlacement.Compaction;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

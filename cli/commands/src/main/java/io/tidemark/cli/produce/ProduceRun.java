@@ -7,7 +7,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.records.MalformedLine;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.TextFile;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.text.LineTooLong;
 import io.tidemark.common.text.TextEncoding;
 import java.io.IOException;

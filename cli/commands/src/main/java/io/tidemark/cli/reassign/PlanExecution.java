@@ -18,7 +18,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.tidemark.common.admin.health.read.Explainer;
 import io.tidemark.common.admin.health.read.Explanation;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.PartitionJson;
 import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.admin.text.Wording;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalLong;

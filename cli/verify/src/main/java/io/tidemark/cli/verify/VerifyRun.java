@@ -14,7 +14,7 @@ import io.tidemark.cli.verify.workload.WorkloadPlan;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import io.tidemark.common.config.key.Status;
 import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.common.text.Blanks;
 import io.tidemark.common.text.TextEncoding;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.plugin.PluginException;
 import io.tidemark.common.plugin.Plugins;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.common.text.Blanks;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.tidemark.common.config;
 
+import io.tidemark.common.budget.MemoryBudgets;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ConfigValues;
 import io.tidemark.common.config.key.DefaultValue;
@@ -9,8 +11,6 @@ import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.config.key.MemoryKeys;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.StateKind;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumSet;

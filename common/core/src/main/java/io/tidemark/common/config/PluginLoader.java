@@ -7,7 +7,7 @@ import io.tidemark.common.plugin.PluginPool;
 import io.tidemark.common.plugin.Plugins;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.task.StopRequest;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;

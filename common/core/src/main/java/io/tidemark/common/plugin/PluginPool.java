@@ -1,12 +1,12 @@
 package io.tidemark.common.plugin;
 
-import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.LogLimiter;
-import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.OutOfMemory;
+import io.tidemark.common.task.LogLimiter;
+import io.tidemark.common.task.StopRequest;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package io.tidemark.common.plugin;
 
-import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.system.OutOfMemory;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.Map;

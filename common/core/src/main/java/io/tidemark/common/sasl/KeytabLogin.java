@@ -1,7 +1,7 @@
 package io.tidemark.common.sasl;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.tidemark.common.sasl;
 
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.OutOfMemory;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.tidemark.common.sasl;
 
-import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.system.OutOfMemory;
 import java.io.IOException;
 import java.util.Optional;
 import javax.security.auth.callback.Callback;

@@ -1,8 +1,8 @@
 package io.tidemark.common.tls;
 
 import io.netty.handler.ssl.ClientAuth;
-import io.tidemark.common.port.IoReason;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.IoReason;
+import io.tidemark.common.system.OsDisk;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;

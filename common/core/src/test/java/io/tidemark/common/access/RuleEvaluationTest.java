@@ -3,7 +3,7 @@ package io.tidemark.common.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;

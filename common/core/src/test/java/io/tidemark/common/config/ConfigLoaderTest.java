@@ -10,7 +10,7 @@ import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.Secret;
 import io.tidemark.common.config.key.SecurityKeys;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

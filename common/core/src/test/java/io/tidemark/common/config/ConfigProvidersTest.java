@@ -7,7 +7,7 @@ import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.Secret;
 import io.tidemark.common.config.key.SecurityKeys;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
 import java.util.ArrayList;
 import java.util.List;

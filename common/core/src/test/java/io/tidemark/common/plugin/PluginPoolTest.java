@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.sim.FailingFaultHandler;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;

@@ -3,13 +3,13 @@
  * is passed in. All other code is a function of its inputs, so that a simulation can replay a whole cluster from one
  * seed.
  *
- * <p>The production implementations are beside the interfaces ({@link io.tidemark.common.port.SystemClock},
- * {@link io.tidemark.common.port.OsDisk} and so on); the simulated ones are in the test jar, package
+ * <p>The production implementations are beside the interfaces ({@link io.tidemark.common.system.SystemClock},
+ * {@link io.tidemark.common.system.OsDisk} and so on); the simulated ones are in the test jar, package
  * {@code io.tidemark.sim}. Nothing outside this package reads the wall clock, draws a random number, sleeps, or opens a
  * file; {@code TidyTest} checks that.
  *
- * <p>{@link io.tidemark.common.port.DeadPeerDetection}, which sets the TCP options of connections between nodes, is
- * here because brokers and controllers both use it; so is {@link io.tidemark.common.port.Outcome}, which a request to
+ * <p>{@link io.tidemark.common.peer.DeadPeerDetection}, which sets the TCP options of connections between nodes, is
+ * here because brokers and controllers both use it; so is {@link io.tidemark.common.task.Outcome}, which a request to
  * the controllers ends with.
  */
 @NullMarked

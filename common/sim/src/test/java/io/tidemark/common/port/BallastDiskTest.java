@@ -3,6 +3,7 @@ package io.tidemark.common.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.disk.BallastDisk;
 import io.tidemark.common.port.Disk.Mode;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.SimulatedDisk;

@@ -3,6 +3,8 @@ package io.tidemark.common.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,6 +2,7 @@ package io.tidemark.common.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.task.LogLimiter;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.List;

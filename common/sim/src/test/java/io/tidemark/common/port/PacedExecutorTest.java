@@ -2,6 +2,7 @@ package io.tidemark.common.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.task.PacedExecutor;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.tidemark.controller.client;
 
 import com.google.protobuf.Message;
 import io.tidemark.common.metadata.image.QuorumRecovery;
-import io.tidemark.common.port.Backoff;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Backoff;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloRequest;

@@ -2,11 +2,11 @@ package io.tidemark.controller.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Backoff;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.RepeatPolicy;

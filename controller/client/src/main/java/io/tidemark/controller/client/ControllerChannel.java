@@ -2,9 +2,9 @@ package io.tidemark.controller.client;
 
 import com.google.protobuf.Message;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.ActiveController;
 import io.tidemark.controller.call.CallOutcomes;
 import io.tidemark.controller.call.CallStatus;

@@ -7,7 +7,7 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.tidemark.controller.client;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Backoff;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;

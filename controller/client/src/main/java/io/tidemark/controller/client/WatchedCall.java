@@ -1,8 +1,8 @@
 package io.tidemark.controller.client;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import java.util.function.Consumer;
 
 /**

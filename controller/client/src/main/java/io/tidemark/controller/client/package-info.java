@@ -6,7 +6,7 @@
  *   {@link io.tidemark.controller.client.ControllerClient} all of it together, for a node
  *     {@code ControllerSession}    Starting -> Registering -> Registered -> Running -> ShuttingDown -> Stopped
  *     {@code MetadataPuller}   committed entries and snapshots -> ClusterImage -> {@link io.tidemark.controller.client.MetadataListener}
- *     {@code CommandForwarder} Kafka's requests -> the active controller -> {@link io.tidemark.common.port.Outcome}
+ *     {@code CommandForwarder} Kafka's requests -> the active controller -> {@link io.tidemark.common.task.Outcome}
  *       {@code ControllerChannel}  calls to the active controller, and the search for it
  *         {@code ControllerCalls}  (port) calls to a node by its id
  * </pre>

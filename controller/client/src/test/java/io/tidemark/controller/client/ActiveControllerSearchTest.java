@@ -3,8 +3,8 @@ package io.tidemark.controller.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloRequest;

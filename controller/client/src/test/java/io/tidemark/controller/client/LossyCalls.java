@@ -1,8 +1,8 @@
 package io.tidemark.controller.client;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.FakeConnection;
 import io.tidemark.controller.call.CallServer;
 import io.tidemark.controller.call.CallerConnection;

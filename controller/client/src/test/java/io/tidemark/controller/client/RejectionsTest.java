@@ -3,7 +3,7 @@ package io.tidemark.controller.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloResponse;

@@ -1,6 +1,6 @@
 package io.tidemark.controller.active;
 
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.function.Consumer;
 
 /**

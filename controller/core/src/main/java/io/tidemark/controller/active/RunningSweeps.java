@@ -1,7 +1,7 @@
 package io.tidemark.controller.active;
 
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.decision.Sweep;
 import java.util.ArrayList;
 import java.util.HashMap;

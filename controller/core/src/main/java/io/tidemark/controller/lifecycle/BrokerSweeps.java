@@ -1,7 +1,7 @@
 package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.decision.Sweep;

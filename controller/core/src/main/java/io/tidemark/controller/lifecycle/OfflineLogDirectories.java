@@ -1,7 +1,7 @@
 package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.metadata.image.BrokerImage;
-import io.tidemark.common.port.Outcome.Answered;
+import io.tidemark.common.task.Outcome.Answered;
 import io.tidemark.controller.decision.partition.LoseDirectoriesSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
 import java.util.HashMap;

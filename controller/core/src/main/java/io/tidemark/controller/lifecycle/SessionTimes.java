@@ -3,7 +3,7 @@ package io.tidemark.controller.lifecycle;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.peer.Allowance;
 import io.tidemark.controller.call.FailoverDelays;
 import io.tidemark.controller.call.LeaseTerms;
 import java.util.function.BooleanSupplier;

@@ -2,8 +2,8 @@ package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.status.StallVerdict;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.FailoverDelays;
 import io.tidemark.controller.call.StallReport;

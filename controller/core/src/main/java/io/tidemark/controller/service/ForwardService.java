@@ -2,11 +2,11 @@ package io.tidemark.controller.service;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.mirror.MirrorResponse;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.Outcome.Answered;
-import io.tidemark.common.port.Outcome.NotDone;
-import io.tidemark.common.port.Outcome.Unknown;
 import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.task.Outcome;
+import io.tidemark.common.task.Outcome.Answered;
+import io.tidemark.common.task.Outcome.NotDone;
+import io.tidemark.common.task.Outcome.Unknown;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.active.ControllerCommand;
 import io.tidemark.controller.active.QuorumController;

@@ -1,7 +1,7 @@
 package io.tidemark.controller.service;
 
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.ControllerCommand;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.decision.ControllerResult;

@@ -1,6 +1,6 @@
 package io.tidemark.controller.service;
 
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.CallerConnection;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;

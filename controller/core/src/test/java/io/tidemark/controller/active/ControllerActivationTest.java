@@ -8,7 +8,7 @@ import io.tidemark.common.metadata.image.QuorumImage;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.QuorumController.Leader;
 import java.util.ArrayList;
 import java.util.List;

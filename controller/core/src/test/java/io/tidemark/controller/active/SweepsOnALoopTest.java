@@ -9,7 +9,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.controller.active.QuorumListener.Committed;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Sweep;

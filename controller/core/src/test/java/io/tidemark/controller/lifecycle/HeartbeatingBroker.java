@@ -3,8 +3,8 @@ package io.tidemark.controller.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.record.AsyncTopics;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.Outcome.Answered;
+import io.tidemark.common.task.Outcome;
+import io.tidemark.common.task.Outcome.Answered;
 import io.tidemark.controller.active.FakeConnection;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.controller.call.ReplicaCapacityField;

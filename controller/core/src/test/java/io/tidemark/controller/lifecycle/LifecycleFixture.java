@@ -8,7 +8,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
-import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.peer.Allowance;
 import io.tidemark.controller.active.ControllerFixture;
 import io.tidemark.controller.active.ControllerLimits;
 import io.tidemark.controller.decision.ControllerResult;

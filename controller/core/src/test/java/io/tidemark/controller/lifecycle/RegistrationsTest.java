@@ -2,8 +2,8 @@ package io.tidemark.controller.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.Outcome.Answered;
+import io.tidemark.common.task.Outcome;
+import io.tidemark.common.task.Outcome.Answered;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;

@@ -1,9 +1,9 @@
 package io.tidemark.controller.call;
 
 import com.google.protobuf.Message;
+import io.tidemark.common.peer.DelayAllowance;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.delay.DelayAllowance;
+import io.tidemark.common.task.Outcome;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

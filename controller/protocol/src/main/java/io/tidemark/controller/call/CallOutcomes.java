@@ -1,6 +1,6 @@
 package io.tidemark.controller.call;
 
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Interprets the status in a controller's response. */

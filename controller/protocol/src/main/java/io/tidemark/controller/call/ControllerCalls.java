@@ -1,7 +1,7 @@
 package io.tidemark.controller.call;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 

@@ -3,7 +3,7 @@ package io.tidemark.controller.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.sim.SimulatedClock;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;

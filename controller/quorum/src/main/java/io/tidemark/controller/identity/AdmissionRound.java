@@ -2,8 +2,8 @@ package io.tidemark.controller.identity;
 
 import com.google.protobuf.Message;
 import io.tidemark.common.metadata.image.QuorumRecovery;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.client.ReportedVoters;

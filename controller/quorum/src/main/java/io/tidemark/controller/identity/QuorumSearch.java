@@ -1,7 +1,7 @@
 package io.tidemark.controller.identity;
 
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.client.BootstrapSearch;
 import io.tidemark.controller.rpc.Handshake;

@@ -1,7 +1,7 @@
 package io.tidemark.controller.membership;
 
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.QuorumController;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;

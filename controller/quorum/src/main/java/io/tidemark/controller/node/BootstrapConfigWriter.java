@@ -2,7 +2,7 @@ package io.tidemark.controller.node;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.decision.Refusal;

@@ -5,8 +5,7 @@ import io.tidemark.common.config.Voter;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.delay.RoundTripTimes;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.client.BootstrapSearch;
 import io.tidemark.controller.client.BootstrapSearch.KnownByAnotherDirectory;
@@ -123,7 +122,7 @@ final class ControllerAdmission {
                 number -> BootstrapSearch.address(servers, number), RpcControllerCalls.CONNECT_TIMEOUT_MS);
         CompletableFuture<List<Voter>> findVoters = BootstrapSearch
                 .ofController(shard,
-                        new AdaptiveTimeouts(calls, clock, RoundTripTimes.OF_NODES::congestionMs), servers,
+                        new AdaptiveTimeouts(calls, clock, transport.peers().roundTrips()::congestionMs), servers,
                         transport.handshake()::hello, identity.nodeId(),
                         rejectionTimeoutMs)
                 .begin();
@@ -164,7 +163,7 @@ final class ControllerAdmission {
                 RpcControllerCalls.CONNECT_TIMEOUT_MS);
         Set<Integer> ids = voters.stream().map(Voter::nodeId).collect(Collectors.toSet());
         AdmissionRound rounds = new AdmissionRound(shard,
-                new AdaptiveTimeouts(calls, clock, RoundTripTimes.OF_NODES::congestionMs),
+                new AdaptiveTimeouts(calls, clock, transport.peers().roundTrips()::congestionMs),
                 transport.handshake(), identity, ids,
                 reported, verdict -> {
                     calls.close();

@@ -8,24 +8,25 @@ import io.tidemark.common.config.PluginLoader;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.disk.BallastDisk;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.metrics.ProbedSource;
-import io.tidemark.common.port.BallastDisk;
-import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.peer.Allowance;
+import io.tidemark.common.peer.HostNames;
+import io.tidemark.common.peer.PeerNetwork;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.HostNames;
-import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.delay.Allowance;
 import io.tidemark.common.status.SlowDisks;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.common.system.IoReason;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.common.tls.CertificateMonitor;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.common.tls.StoreExchange;
@@ -107,7 +108,7 @@ public final class ControllerNode implements AutoCloseable {
      * @param slowDisks returns the node's report for brokers, without blocking
      */
     public record Environment(BallastDisk disk, Clock clock, Randomness randomness, FaultHandler faults,
-            StopRequest stop, Allowance allowance, Supplier<ByteString> slowDisks) {}
+            StopRequest stop, PeerNetwork peers, Allowance allowance, Supplier<ByteString> slowDisks) {}
 
     private final ControllerPlugins plugins;
     private final ShardGroup loop;
@@ -142,7 +143,7 @@ public final class ControllerNode implements AutoCloseable {
                 RaftSettings.directory(config), directory, snapshots, env.faults());
         ControllerAddresses addresses = new ControllerAddresses(config.asVoter(), config.voters());
         var exchange = new AddressExchange(new ControllerHandshake(identity, others, this::image), addresses);
-        RpcTransport transport = transport(config, exchange);
+        RpcTransport transport = transport(config, env, exchange);
         Supplier<OwnMembership> memberships = memberships(config, directory, transport, addresses);
         membership = memberships.get();
         admission = admission(config, env, transport, memberships);
@@ -209,10 +210,9 @@ public final class ControllerNode implements AutoCloseable {
         metrics.add(watched);
     }
 
-    private RpcTransport transport(NodeConfig config, Handshake handshake) throws IOException {
-        return new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
-                ConfiguredTls.of(config),
-                logins, handshake, counters, TlsTransition.of(config));
+    private RpcTransport transport(NodeConfig config, Environment env, Handshake handshake) throws IOException {
+        return new RpcTransport(shard().eventLoop(), workers, lookups, env.peers(), RpcCallServer.TYPES,
+                ConfiguredTls.of(config), logins, handshake, counters, TlsTransition.of(config));
     }
 
     /** Exchanges the key and trust stores of the port when their files or settings change. */

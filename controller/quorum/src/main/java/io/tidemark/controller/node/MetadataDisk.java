@@ -2,9 +2,9 @@ package io.tidemark.controller.node;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.disk.BallastDisk;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.port.BallastDisk;
 import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.nio.file.Path;

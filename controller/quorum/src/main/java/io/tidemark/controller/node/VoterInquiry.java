@@ -2,8 +2,8 @@ package io.tidemark.controller.node;
 
 import com.google.protobuf.Message;
 import io.tidemark.common.config.Voter;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.membership.VoterChanges;
 import io.tidemark.controller.rpc.RpcControllerCalls;
 import io.tidemark.controller.rpc.RpcTransport;

@@ -1,8 +1,8 @@
 package io.tidemark.controller.raft;
 
+import io.tidemark.common.peer.DelayAllowance;
+import io.tidemark.common.peer.TimerLag;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.delay.DelayAllowance;
-import io.tidemark.common.port.delay.TimerLag;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 

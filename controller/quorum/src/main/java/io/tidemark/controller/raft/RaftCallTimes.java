@@ -4,8 +4,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.google.protobuf.Message;
+import io.tidemark.common.peer.DelayAllowance;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.delay.DelayAllowance;
 import io.tidemark.controller.rpc.RaftCallMonitor;
 
 /**

@@ -12,7 +12,6 @@ import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFac
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.controller.active.MetadataQuorum;
 import io.tidemark.controller.active.QuorumListener;
 import io.tidemark.controller.inspect.MetadataDirectory;
@@ -84,7 +83,7 @@ public final class RaftNode implements AutoCloseable {
         order = new ElectionOrder(settings.self().nodeId());
         timers = new ElectionTimers(SharedRaftTimers.timerOn(environment.transport().eventLoop()),
                 SharedRaftTimers.timer(), environment.log().clock(), settings.elections(), order,
-                RoundTripTimes.OF_NODES::congestionMs);
+                environment.transport().peers().roundTrips()::congestionMs);
         storage = new RaftStorage(settings.directory(), environment.log(), settings.log(),
                 timers.votes()::beginLocalStep);
         members = new RaftMembers(node, environment.shard(), environment.transport().workers(),

@@ -1,7 +1,7 @@
 package io.tidemark.controller.raft;
 
+import io.tidemark.common.peer.DelayAllowance;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.delay.DelayAllowance;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

@@ -19,10 +19,8 @@ import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
-import io.tidemark.common.port.KnownAddresses;
-import io.tidemark.common.port.OutOfMemory;
-import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.common.sasl.LoginThreads;
+import io.tidemark.common.system.OutOfMemory;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
@@ -81,7 +79,7 @@ final class PeerConnection {
             return connection;
         }
         try {
-            KnownAddresses.OF_NODES
+            transport.peers().addresses()
                     .resolve(endpoint.getIp(), endpoint.getPort(), transport.lookups(), transport.eventLoop())
                     .thenAccept(connection::connect);
         } catch (RejectedExecutionException full) {
@@ -104,7 +102,7 @@ final class PeerConnection {
                         initPipeline(channel);
                     }
                 });
-        RoundTripTimes.OF_NODES.connect(bootstrap, address, timeoutMs).addListener((ChannelFuture result) -> {
+        transport.peers().roundTrips().connect(bootstrap, address, timeoutMs).addListener((ChannelFuture result) -> {
             if (!result.isSuccess())
                 connected.tryFailure(result.cause());
             else if (transport.clientTls() == null)

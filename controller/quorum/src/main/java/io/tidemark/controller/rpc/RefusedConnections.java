@@ -1,7 +1,7 @@
 package io.tidemark.controller.rpc;
 
 import io.netty.channel.EventLoop;
-import io.tidemark.common.port.LogLimiter;
+import io.tidemark.common.task.LogLimiter;
 import io.tidemark.common.text.Printable;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
 import java.net.SocketAddress;

@@ -14,10 +14,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
-import io.tidemark.common.port.OutOfMemory;
-import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.LoginThreads;
+import io.tidemark.common.system.OutOfMemory;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.DirectoryId;
 import io.tidemark.controller.call.HelloRequest;
@@ -291,7 +290,7 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         ByteBuf bytes = frame.encode(channel.alloc(), transport.types());
         if (response.getStatus() == CallStatus.ANSWERED) {
             if (!helloAccepted)
-                RoundTripTimes.OF_NODES.measureAccepted(channel);
+                transport.peers().roundTrips().measureAccepted(channel);
             helloAccepted = true;
             frames.onHelloAccepted();
             if (!hello.getDirectoryId().equals(DirectoryId.getDefaultInstance()))

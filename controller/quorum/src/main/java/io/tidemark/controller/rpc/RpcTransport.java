@@ -16,6 +16,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import io.tidemark.common.peer.PeerNetwork;
 import io.tidemark.common.tls.ListenerTls;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param counters counts closed connections
  * @param transition how strictly TLS is required, if there is any
  */
-public record RpcTransport(EventLoop eventLoop, Executor workers, Executor lookups, MessageTypes types,
-        @Nullable ListenerTls tls, PeerLogins logins, Handshake handshake, RpcCounters counters,
+public record RpcTransport(EventLoop eventLoop, Executor workers, Executor lookups, PeerNetwork peers,
+        MessageTypes types, @Nullable ListenerTls tls, PeerLogins logins, Handshake handshake, RpcCounters counters,
         TlsTransition transition) {
     /** The maximum length of a frame: the largest raft entry, and room for JRaft's other fields. */
     static final int MAX_FRAME_BYTES = 10 << 20;
@@ -62,7 +63,7 @@ public record RpcTransport(EventLoop eventLoop, Executor workers, Executor looku
 
     /** Returns the same resources, for connections that begin with another handshake. */
     public RpcTransport with(Handshake other) {
-        return new RpcTransport(eventLoop, workers, lookups, types, tls, logins, other, counters, transition);
+        return new RpcTransport(eventLoop, workers, lookups, peers, types, tls, logins, other, counters, transition);
     }
 
     /** The TLS of the connections that this node opens; null for plaintext. */

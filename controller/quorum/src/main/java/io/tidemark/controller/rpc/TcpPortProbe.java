@@ -5,7 +5,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
-import io.tidemark.common.port.KnownAddresses;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.PortProbe;
 import java.net.ConnectException;
@@ -71,7 +70,7 @@ public final class TcpPortProbe implements PortProbe {
         Attempt attempt = new Attempt(callback);
         attempt.startTimer();
         try {
-            Future<?> _ = KnownAddresses.OF_NODES
+            Future<?> _ = transport.peers().addresses()
                     .resolve(host, port, transport.lookups(), transport.eventLoop())
                     .thenAccept(address -> connect(address, attempt));
         } catch (RejectedExecutionException full) {

@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.StandaloneLog;
 import io.tidemark.replication.log.LogConfig;

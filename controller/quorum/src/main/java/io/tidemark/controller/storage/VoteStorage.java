@@ -12,7 +12,7 @@ import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import java.io.IOException;

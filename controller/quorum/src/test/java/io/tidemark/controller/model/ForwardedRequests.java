@@ -1,7 +1,7 @@
 package io.tidemark.controller.model;
 
 import com.google.protobuf.ByteString;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.client.KafkaCall;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.protocol.ApiKeys;

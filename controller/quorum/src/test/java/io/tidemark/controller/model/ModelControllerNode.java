@@ -4,7 +4,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
-import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.peer.Allowance;
 import io.tidemark.controller.active.ClusterFormation;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.ControllerLimits;

@@ -6,7 +6,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Sweep;

@@ -3,7 +3,7 @@ package io.tidemark.controller.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.ControllerLimits;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.client.KafkaCall;

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.PullRequest;

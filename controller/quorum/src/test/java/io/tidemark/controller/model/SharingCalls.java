@@ -1,8 +1,8 @@
 package io.tidemark.controller.model;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.CommittedEntry;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.PullRequest;

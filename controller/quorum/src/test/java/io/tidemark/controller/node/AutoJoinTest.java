@@ -3,7 +3,7 @@ package io.tidemark.controller.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.controller.call.DirectoryIds;
 import io.tidemark.controller.rpc.Await;
 import io.tidemark.controller.storage.ImageFile;

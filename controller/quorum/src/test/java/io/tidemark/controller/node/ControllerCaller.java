@@ -3,9 +3,11 @@ package io.tidemark.controller.node;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.tidemark.common.config.Voter;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.ForwardResponse;
@@ -54,7 +56,7 @@ final class ControllerCaller {
             }
         };
         calls = new RpcControllerCalls(shards.shard(0),
-                new RpcTransport(shards.shard(0).eventLoop(), workers, workers, RpcCallServer.TYPES, null,
+                new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, null,
                         PeerLogins.NONE, handshake, new RpcCounters(), TlsTransition.REQUIRED),
                 this::address, 1_000);
     }

@@ -6,12 +6,13 @@ import com.google.protobuf.ByteString;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
-import io.tidemark.common.port.BallastDisk;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
-import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.disk.BallastDisk;
+import io.tidemark.common.peer.Allowance;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Await;
 import io.tidemark.controller.storage.SegmentLogStorage;
@@ -134,7 +135,7 @@ final class ControllersInProcess {
                 return ControllerNode.start(config,
                         new ControllerNode.Environment(new BallastDisk(OsDisk.INSTANCE),
                                 SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, stop,
-                                new Allowance(SystemClock.INSTANCE, () -> 0), ByteString::empty));
+                                new PeerNetwork(SystemClock.INSTANCE), new Allowance(SystemClock.INSTANCE, () -> 0), ByteString::empty));
             } catch (Exception e) {
                 throw new CompletionException(e);
             }

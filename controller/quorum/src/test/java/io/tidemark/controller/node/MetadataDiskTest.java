@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.port.BallastDisk;
+import io.tidemark.common.disk.BallastDisk;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.sim.LoggedLines;

@@ -8,7 +8,7 @@ import com.alipay.sofa.jraft.util.timer.Timer;
 import com.alipay.sofa.jraft.util.timer.TimerTask;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.Voter;
-import io.tidemark.common.port.delay.TimerLag;
+import io.tidemark.common.peer.TimerLag;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.List;

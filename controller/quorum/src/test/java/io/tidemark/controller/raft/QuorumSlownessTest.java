@@ -2,7 +2,7 @@ package io.tidemark.controller.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.delay.TimerLag;
+import io.tidemark.common.peer.TimerLag;
 import io.tidemark.sim.SimulatedClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,13 @@
 package io.tidemark.controller.raft;
 
 import io.tidemark.common.config.Voter;
-import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.peer.PeerNetwork;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.controller.identity.ControllerAddresses;
 import io.tidemark.controller.rpc.AcceptAllCallServer;
 import io.tidemark.controller.rpc.PeerLogins;
@@ -56,7 +57,7 @@ final class RaftMember implements AutoCloseable {
     RaftMember(Path directory, Voter self, List<Voter> voters, RaftSettings.Elections elections,
             long bytesBetweenSnapshots, Disk disk, int bindPort) throws IOException, RaftRefused {
         RaftRuntime.prepare();
-        RpcTransport transport = new RpcTransport(shards.shard(1).eventLoop(), workers, workers,
+        RpcTransport transport = new RpcTransport(shards.shard(1).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(self.nodeId()),
                 new RpcCounters(), TlsTransition.REQUIRED);
         port = new RaftRpcServer(new InetSocketAddress(self.host(), bindPort), transport, snapshots);

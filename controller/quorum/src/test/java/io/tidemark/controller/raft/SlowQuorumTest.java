@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.image.ConfigResource;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.controller.rpc.Await;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;

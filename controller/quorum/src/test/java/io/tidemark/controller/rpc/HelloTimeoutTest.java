@@ -6,8 +6,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
 import io.tidemark.sim.FailingFaultHandler;
@@ -32,7 +34,7 @@ class HelloTimeoutTest {
     @BeforeEach
     void connect() {
         LOG.setLevel(Level.OFF);
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
                 TlsTransition.REQUIRED);
         RaftRpcServer server = new RaftRpcServer(InetSocketAddress.createUnresolved("nowhere", 0), transport,

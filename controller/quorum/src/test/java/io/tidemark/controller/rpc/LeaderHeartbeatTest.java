@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.controller.call.SignOfLife;
 import io.tidemark.sim.FailingFaultHandler;
 import java.net.InetSocketAddress;
@@ -23,7 +25,7 @@ class LeaderHeartbeatTest {
     private final BoundedPool workers = new BoundedPool("worker", 1, 100, faults);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final AtomicInteger heard = new AtomicInteger();
-    private final RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+    private final RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
             MessageTypes.RAFT, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), new RpcCounters(),
             TlsTransition.REQUIRED);
     private final RaftRpcServer server = new RaftRpcServer(InetSocketAddress.createUnresolved("nowhere", 0),

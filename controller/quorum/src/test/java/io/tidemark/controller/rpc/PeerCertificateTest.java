@@ -7,9 +7,11 @@ import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataRecord;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
@@ -49,7 +51,7 @@ class PeerCertificateTest {
     private volatile ClusterImage image = ClusterImage.EMPTY.replay(Events.clusterFormed("cluster"));
 
     private RpcTransport transport(int shard, ListenerTls tls) {
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, RpcCallServer.TYPES, tls,
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, tls,
                 PeerLogins.NONE, new Caller(), counters, TlsTransition.REQUIRED);
     }
 

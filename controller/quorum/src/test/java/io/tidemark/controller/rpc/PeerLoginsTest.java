@@ -10,8 +10,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
@@ -53,7 +55,7 @@ class PeerLoginsTest {
     /** Connects to a controller that requires logins, and sends a hello. */
     private void connect(HelloRequest hello) throws IOException {
         LOG.setLevel(Level.OFF);
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null,
                 PeerLogins.of(config("SASL_PLAINTEXT", "secret"), NodeConfig.Role.CONTROLLER),
                 AcceptAllCallServer.handshakeOf(0), counters, TlsTransition.REQUIRED);

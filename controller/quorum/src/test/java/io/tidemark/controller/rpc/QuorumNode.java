@@ -11,11 +11,12 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.storage.RaftStorage;
 import io.tidemark.controller.storage.SegmentLogStorage;
@@ -50,7 +51,7 @@ final class QuorumNode {
     private final RaftGroupService service;
 
     QuorumNode(Path directory, String self, String peers, @Nullable ListenerTls tls) throws IOException {
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, tls, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
                 TlsTransition.REQUIRED);
         RaftNodeOptions options = new RaftNodeOptions(transport, VoterRoutes.BY_NAME, AppendObserver.NONE,

@@ -9,8 +9,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.tls.CloseNotify;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
@@ -40,7 +42,7 @@ class RaftRpcServerTest {
 
     private RaftRpcServer start(@Nullable ListenerTls tls) {
         RaftRpcServer started = new RaftRpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new RpcTransport(shards.shard(0).eventLoop(), workers, workers, MessageTypes.RAFT, tls,
+                new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE), MessageTypes.RAFT, tls,
                         PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
                         TlsTransition.REQUIRED),
                 workers);

@@ -6,10 +6,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.EventLoopShard;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.CallServer;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.CallerConnection;
@@ -92,7 +94,7 @@ class RpcControllerCallsTest {
     }
 
     private RpcTransport transport(int shard) {
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, task -> lookups.execute(task),
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, task -> lookups.execute(task), new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null,
                 PeerLogins.NONE, new Handshake() {
                     @Override

@@ -3,9 +3,11 @@ package io.tidemark.controller.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.ConnectTimeoutException;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.EventLoopShard;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.controller.call.PortProbe;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.sim.FailingFaultHandler;
@@ -39,7 +41,7 @@ class TcpPortProbeTest {
     }
 
     private ProbeResult probe(String host, int port, Executor lookingUp) throws Exception {
-        PortProbe probe = new TcpPortProbe(new RpcTransport(shard.eventLoop(), lookingUp, lookingUp,
+        PortProbe probe = new TcpPortProbe(new RpcTransport(shard.eventLoop(), lookingUp, lookingUp, new PeerNetwork(SystemClock.INSTANCE),
                 MessageTypes.RAFT, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0),
                 new RpcCounters(), TlsTransition.REQUIRED), shard);
         CompletableFuture<ProbeResult> answer = new CompletableFuture<>();

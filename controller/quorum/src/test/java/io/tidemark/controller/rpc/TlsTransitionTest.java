@@ -3,9 +3,11 @@ package io.tidemark.controller.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.sim.FailingFaultHandler;
@@ -39,7 +41,7 @@ class TlsTransitionTest {
     private RpcTransport transport(int shard, String step) throws Exception {
         @Nullable
         ListenerTls tls = step.equals("NONE") ? null : certificates.node("node-" + shard);
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, RpcCallServer.TYPES, tls,
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, tls,
                 PeerLogins.NONE, AcceptAllCallServer.handshakeOf(CONTROLLER), new RpcCounters(),
                 tls == null ? TlsTransition.REQUIRED : TlsTransition.valueOf(step));
     }

@@ -8,7 +8,7 @@ import static io.tidemark.controller.storage.RaftLogHarness.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.tidemark.deploy.container;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.deploy.storage.KafkaStorage;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.MetaProperties;

@@ -5,7 +5,7 @@ import io.tidemark.cli.PrivateFiles;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.deploy.storage.KafkaStorage;
 import io.tidemark.replication.directory.LogDirectory;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.container;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.directory.KafkaDirectories;
 import io.tidemark.replication.directory.MetaProperties;

@@ -4,7 +4,7 @@ import io.tidemark.cli.produce.ProduceCommand.Codec;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.text.LineReader;
 import io.tidemark.common.text.LineTooLong;
 import io.tidemark.deploy.output.FileCommand;

@@ -2,11 +2,11 @@ package io.tidemark.deploy.log;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.HaltingFaultHandler;
-import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.HaltingFaultHandler;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.LogDirectory;

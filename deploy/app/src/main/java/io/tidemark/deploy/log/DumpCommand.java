@@ -2,7 +2,7 @@ package io.tidemark.deploy.log;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.JsonLines;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.InspectedPath;
 import io.tidemark.replication.inspect.DumpSink;

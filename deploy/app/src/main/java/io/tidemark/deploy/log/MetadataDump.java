@@ -4,7 +4,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.text.EventFormatter;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.controller.inspect.MetadataDirectory;
 import io.tidemark.controller.inspect.MetadataEntrySink;
 import io.tidemark.controller.inspect.MetadataLogReader;

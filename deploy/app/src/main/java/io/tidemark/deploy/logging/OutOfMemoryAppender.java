@@ -4,7 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.system.OutOfMemory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -3,7 +3,7 @@ package io.tidemark.deploy.metadata;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.metadata.tree.ImageTree;
 import io.tidemark.common.metadata.tree.TreeNode;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.controller.inspect.LoadedMetadata;
 import io.tidemark.controller.inspect.UnreadableMetadata;
 import io.tidemark.deploy.output.ConfigRedactor;

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.node;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.system.OutOfMemory;
 import io.tidemark.deploy.logging.OutOfMemoryAppender;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

@@ -2,7 +2,7 @@ package io.tidemark.deploy.node;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ThreadKeys;
-import io.tidemark.common.port.DirectMemory;
+import io.tidemark.common.system.DirectMemory;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.tidemark.deploy.output;
 
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.system.IoReason;
 import java.io.IOException;
 
 /** A command that works on a node's files without the node, and explains a failure to read or write them. */

@@ -1,7 +1,7 @@
 package io.tidemark.deploy.output;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.inspect.LogTree;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.Table;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

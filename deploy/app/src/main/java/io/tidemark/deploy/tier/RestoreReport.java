@@ -4,6 +4,8 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.Table;
+import io.tidemark.deploy.restore.GroupRestore;
+import io.tidemark.deploy.restore.TopicRestore;
 import java.io.PrintWriter;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.tidemark.deploy.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.sim.SeededRandomness;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.controller.identity.InitialUsers;
 import io.tidemark.replication.directory.MetaProperties;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.tidemark.replication.directory;
 
-import io.tidemark.common.port.BallastDisk;
+import io.tidemark.common.disk.BallastDisk;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;

@@ -1,8 +1,8 @@
 package io.tidemark.replication.directory;
 
+import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.checkpoint.DurableDirectory;
 import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;

@@ -1,8 +1,8 @@
 package io.tidemark.replication.directory;
 
-import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.log.ClosedLogState;

@@ -4,7 +4,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.directory.DuplicateLogs.DuplicateLog;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogOfflineException;

@@ -3,7 +3,7 @@ package io.tidemark.replication.inspect;
 import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.inspect.PartitionFiles.OffsetFile;
 import io.tidemark.replication.record.BatchScanner;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.common.budget.MemoryAccount;
 import io.tidemark.common.id.Era;
-import io.tidemark.common.port.MemoryAccount;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;

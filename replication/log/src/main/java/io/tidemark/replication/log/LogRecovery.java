@@ -1,7 +1,7 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DeletionMarker;

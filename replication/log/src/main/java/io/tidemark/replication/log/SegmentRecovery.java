@@ -2,7 +2,7 @@ package io.tidemark.replication.log;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.log.segment.IndexBuilder;

@@ -1,8 +1,8 @@
 package io.tidemark.replication.pages;
 
-import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.system.BoundedPool;
 import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.producer;
 
-import io.tidemark.common.port.MemoryAccount;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryAccount;
+import io.tidemark.common.budget.MemoryBudget;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

@@ -3,7 +3,7 @@ package io.tidemark.replication.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.log.LogStates;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.tidemark.replication.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.producer.AbortedTransaction;

@@ -7,7 +7,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.ForwardingDisk;
 import io.tidemark.common.port.ForwardingDiskFile;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogOfflineException;

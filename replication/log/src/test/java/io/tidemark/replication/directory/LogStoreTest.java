@@ -3,12 +3,12 @@ package io.tidemark.replication.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.StopRequest;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
-import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Retention;

@@ -2,9 +2,9 @@ package io.tidemark.replication.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;

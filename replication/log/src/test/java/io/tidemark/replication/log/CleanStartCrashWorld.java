@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.segment.LogEnvironment;

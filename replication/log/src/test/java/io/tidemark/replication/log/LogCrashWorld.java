@@ -1,7 +1,7 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.task.StopRequest;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogRemoval;
 import io.tidemark.replication.directory.LogStore;

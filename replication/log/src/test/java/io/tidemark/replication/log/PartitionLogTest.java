@@ -3,7 +3,7 @@ package io.tidemark.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.log.LogConfig.Acceptance;
 import io.tidemark.replication.log.LogConfig.Retention;

@@ -2,7 +2,7 @@ package io.tidemark.replication.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.SegmentFiles;

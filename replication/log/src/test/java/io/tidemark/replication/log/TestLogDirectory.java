@@ -3,8 +3,8 @@ package io.tidemark.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.replication.log.segment.LogEnvironment;

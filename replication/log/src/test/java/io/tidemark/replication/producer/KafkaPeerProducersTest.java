@@ -2,7 +2,7 @@ package io.tidemark.replication.producer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;

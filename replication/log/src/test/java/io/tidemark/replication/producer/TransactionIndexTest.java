@@ -7,7 +7,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.ForwardingDisk;
 import io.tidemark.common.port.ForwardingDiskFile;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.LogStates;
 import io.tidemark.replication.record.RecordBatch;

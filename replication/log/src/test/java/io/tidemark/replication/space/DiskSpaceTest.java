@@ -2,7 +2,7 @@ package io.tidemark.replication.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.BallastDisk;
+import io.tidemark.common.disk.BallastDisk;
 import io.tidemark.common.port.Disk;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedScheduler;

@@ -1,10 +1,10 @@
 package io.tidemark.replication.isr;
 
 import io.tidemark.common.metadata.image.BrokerIds;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.Outcome.Answered;
-import io.tidemark.common.port.Outcome.NotDone;
-import io.tidemark.common.port.Outcome.Unknown;
+import io.tidemark.common.task.Outcome;
+import io.tidemark.common.task.Outcome.Answered;
+import io.tidemark.common.task.Outcome.NotDone;
+import io.tidemark.common.task.Outcome.Unknown;
 import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.metadata.IsrMember;
 import io.tidemark.replication.metadata.IsrProposal;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.isr;
 
 import com.carrotsearch.hppc.IntLongHashMap;
-import io.tidemark.common.port.delay.TimerLag;
+import io.tidemark.common.peer.TimerLag;
 import io.tidemark.replication.replica.ReplicationLimits;
 import java.util.function.IntSupplier;
 

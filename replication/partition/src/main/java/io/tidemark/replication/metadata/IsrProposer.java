@@ -1,6 +1,6 @@
 package io.tidemark.replication.metadata;
 
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.function.Consumer;
 
 /** Sends a leader's ISR proposals to the controllers (Kafka's AlterPartition). */

@@ -1,7 +1,7 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.flow.BackpressureView;

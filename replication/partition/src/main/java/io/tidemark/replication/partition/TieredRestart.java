@@ -1,6 +1,6 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.common.port.Backoff;
+import io.tidemark.common.task.Backoff;
 import io.tidemark.replication.checkpoint.EmptyLogMarker;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.objectstore.Transfers;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.repair;
 
-import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Backoff;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.record.Damage;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.write.DirectoryWrites;
 import java.util.HashMap;
 import java.util.Map;
 

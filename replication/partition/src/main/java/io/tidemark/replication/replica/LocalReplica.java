@@ -1,6 +1,6 @@
 package io.tidemark.replication.replica;
 
-import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.GroupCommit;

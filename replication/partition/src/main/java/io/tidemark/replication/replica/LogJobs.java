@@ -1,6 +1,6 @@
 package io.tidemark.replication.replica;
 
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogOfflineException;

@@ -2,8 +2,8 @@ package io.tidemark.replication.isr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.delay.Allowance;
-import io.tidemark.common.port.delay.TimerLag;
+import io.tidemark.common.peer.Allowance;
+import io.tidemark.common.peer.TimerLag;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.sim.SimulatedClock;
 import org.junit.jupiter.api.BeforeEach;

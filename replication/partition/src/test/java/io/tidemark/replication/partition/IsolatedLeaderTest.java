@@ -2,7 +2,7 @@ package io.tidemark.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;

@@ -2,8 +2,8 @@ package io.tidemark.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.delay.Allowance;
-import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.common.disk.DirectoryWrites;
+import io.tidemark.common.peer.Allowance;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;

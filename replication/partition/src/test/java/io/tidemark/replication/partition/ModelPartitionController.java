@@ -1,7 +1,7 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.common.metadata.image.BrokerIds;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.metadata.IsrMember;
 import io.tidemark.replication.metadata.IsrProposal;

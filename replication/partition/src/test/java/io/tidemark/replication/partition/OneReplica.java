@@ -3,7 +3,7 @@ package io.tidemark.replication.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.BrokerIds;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.Batches;

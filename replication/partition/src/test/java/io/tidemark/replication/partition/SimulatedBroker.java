@@ -1,7 +1,7 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.segment.LogEnvironment;

@@ -2,8 +2,8 @@ package io.tidemark.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.metadata.image.BrokerIds;
-import io.tidemark.common.port.write.DirectoryWrites;
 import io.tidemark.replication.flow.WaitCause;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;

@@ -2,7 +2,7 @@ package io.tidemark.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.write.DirectoryWrites;
+import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.sim.SimulatedClock;
 import org.junit.jupiter.api.Test;
 

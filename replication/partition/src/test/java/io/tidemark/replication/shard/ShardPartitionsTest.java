@@ -2,7 +2,7 @@ package io.tidemark.replication.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.partition.OneReplica;

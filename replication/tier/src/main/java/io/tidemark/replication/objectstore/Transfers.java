@@ -1,8 +1,8 @@
 package io.tidemark.replication.objectstore;
 
-import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Backoff;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.tier;
 
-import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Backoff;
 import io.tidemark.replication.objectstore.Transfers;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.tier;
 
-import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Backoff;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogOfflineException;

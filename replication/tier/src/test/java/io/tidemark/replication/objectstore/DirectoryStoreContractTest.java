@@ -1,7 +1,7 @@
 package io.tidemark.replication.objectstore;
 
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;

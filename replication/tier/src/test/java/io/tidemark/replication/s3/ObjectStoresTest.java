@@ -2,7 +2,7 @@ package io.tidemark.replication.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.objectstore.BytesContent;
 import io.tidemark.replication.objectstore.DirectoryStore;
 import io.tidemark.replication.objectstore.ObjectStore;

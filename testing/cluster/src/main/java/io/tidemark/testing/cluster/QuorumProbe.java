@@ -1,10 +1,12 @@
 package io.tidemark.testing.cluster;
 
 import com.google.protobuf.Message;
-import io.tidemark.common.port.BoundedPool;
-import io.tidemark.common.port.HaltingFaultHandler;
-import io.tidemark.common.port.Outcome;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.HaltingFaultHandler;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Handshake;
@@ -40,7 +42,7 @@ public final class QuorumProbe implements AutoCloseable {
         HaltingFaultHandler faults = new HaltingFaultHandler();
         loop = ShardGroup.start("probe", 1, faults);
         workers = new BoundedPool("probe-worker", 1, 1_000, faults);
-        RpcTransport transport = new RpcTransport(loop.shard(0).eventLoop(), workers, workers,
+        RpcTransport transport = new RpcTransport(loop.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null, PeerLogins.NONE, new AnonymousHandshake(), new RpcCounters(),
                 TlsTransition.REQUIRED);
         calls = new RpcControllerCalls(loop.shard(0), transport, this.controllers::get, TIMEOUT_MS);

@@ -1,8 +1,8 @@
 package io.tidemark.testing.cluster;
 
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.RemoteStorageUrl;

@@ -2,8 +2,8 @@ package io.tidemark.broker.console.link;
 
 import io.tidemark.broker.console.link.DelegatedLink.Borrower;
 import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
-import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.system.EventLoopShard;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

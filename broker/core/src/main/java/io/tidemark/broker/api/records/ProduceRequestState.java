@@ -13,7 +13,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.tidemark.broker.group.budget;
 
-import io.tidemark.common.port.MemoryBudget;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.StateKind;
+import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudgets;
+import io.tidemark.common.budget.StateKind;
 
 /**
  * Decides what groups may add to a node's memory. New groups are refused at the budget. Existing ones may overdraw it,

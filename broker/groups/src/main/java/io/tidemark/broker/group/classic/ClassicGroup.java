@@ -7,7 +7,7 @@ import io.tidemark.broker.group.state.GroupSizes;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
 import io.tidemark.broker.group.state.StoredMember;
-import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.budget.MemoryAccount;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

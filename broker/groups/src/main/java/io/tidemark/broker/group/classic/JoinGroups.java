@@ -6,7 +6,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
-import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.budget.MemoryAccount;
 import io.tidemark.common.port.Randomness;
 import java.util.List;
 import java.util.Map;

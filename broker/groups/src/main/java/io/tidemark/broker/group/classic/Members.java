@@ -1,7 +1,7 @@
 package io.tidemark.broker.group.classic;
 
 import io.tidemark.broker.group.state.ConsumerMember.Protocol;
-import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.budget.MemoryAccount;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

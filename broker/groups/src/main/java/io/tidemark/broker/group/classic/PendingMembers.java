@@ -3,7 +3,7 @@ package io.tidemark.broker.group.classic;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
-import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.budget.MemoryAccount;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

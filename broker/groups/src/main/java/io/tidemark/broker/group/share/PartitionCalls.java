@@ -1,7 +1,7 @@
 package io.tidemark.broker.group.share;
 
 import io.tidemark.broker.share.SharePartitionId;
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.task.Countdown;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

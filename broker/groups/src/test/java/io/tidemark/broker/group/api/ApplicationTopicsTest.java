@@ -8,7 +8,7 @@ import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.group.topology.InternalTopic;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.id.RestoredTopic;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupsState;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.sim.LevelCost;
 import java.util.ArrayList;
 import java.util.List;

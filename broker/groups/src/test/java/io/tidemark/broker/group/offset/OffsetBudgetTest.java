@@ -9,7 +9,7 @@ import static org.apache.kafka.common.protocol.Errors.TRANSACTION_ABORTABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.group.budget.GroupBudgets;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.sim.LevelCost;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -9,7 +9,7 @@ import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.task.Countdown;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;

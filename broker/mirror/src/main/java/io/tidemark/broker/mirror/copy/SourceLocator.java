@@ -1,7 +1,7 @@
 package io.tidemark.broker.mirror.copy;
 
 import io.tidemark.common.metadata.record.MirrorChanged;
-import io.tidemark.common.port.Backoff;
+import io.tidemark.common.task.Backoff;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.broker.mirror.client.SourceClients;
 import io.tidemark.broker.mirror.port.ResultWaiter;
 import io.tidemark.common.metadata.record.MirrorChanged;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.tidemark.broker.registry.store;
 
 import io.tidemark.broker.registry.state.RegistryImage;
-import io.tidemark.common.port.Backoff;
-import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.budget.MemoryAccount;
+import io.tidemark.common.task.Backoff;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.tidemark.broker.registry.store;
 
 import io.tidemark.broker.registry.state.RegistryException;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import io.tidemark.broker.registry.resolve.ParsedSchemas;
 import io.tidemark.broker.registry.state.RegistryJson;
 import io.tidemark.broker.registry.store.SimulatedSchemaTopic;
 import io.tidemark.common.access.AccessRight;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.schema.parse.SchemaParser;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

@@ -13,10 +13,12 @@ import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.registry.state.SubjectName;
 import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metadata.record.Listener;
-import io.tidemark.common.port.EventLoopShard;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.peer.PeerNetwork;
 import io.tidemark.common.status.RegistryProblem;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.common.system.SystemClock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -206,7 +208,7 @@ class ReplicatedSchemaLogTest {
     private Peers connect() {
         Listener address = Listener.newBuilder().setHost("127.0.0.1").setPort(broker.port()).build();
         connections.add(new BrokerCalls(context.metadataShard(), _ -> Optional.of(address),
-                BrokerConnector.of((EventLoopShard) context.metadataShard(), context.io(), LinkSecurity.NONE,
+                BrokerConnector.of((EventLoopShard) context.metadataShard(), context.io(), LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)),
                         () -> "")));
         return connections.getLast();
     }

@@ -12,7 +12,7 @@ import io.tidemark.broker.registry.state.SubjectName;
 import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.broker.registry.state.VersionIndex;
 import io.tidemark.broker.registry.state.VersionKey;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.schema.SchemaType;
 import io.tidemark.common.schema.parse.SchemaParser;
 import io.tidemark.sim.QuietLogging;

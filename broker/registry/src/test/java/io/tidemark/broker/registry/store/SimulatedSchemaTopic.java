@@ -1,7 +1,7 @@
 package io.tidemark.broker.registry.store;
 
 import io.tidemark.broker.registry.state.RegistryError;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.sim.SeededRandomness;

@@ -6,7 +6,7 @@ import static io.tidemark.broker.sim.failover.FailoverWorld.VISITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sim.failover.FailoverWriter.Kind;
-import io.tidemark.common.port.delay.Allowance;
+import io.tidemark.common.peer.Allowance;
 import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.replica.ReplicationLimits;

@@ -4,7 +4,7 @@ import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
-import io.tidemark.common.port.delay.Congestion;
+import io.tidemark.common.peer.Congestion;
 import io.tidemark.controller.sim.QuorumFaults;
 import io.tidemark.controller.sim.SimulatedQuorum;
 import io.tidemark.replication.partition.History;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.sim.failover;
 
-import io.tidemark.common.port.write.DiskThreads;
+import io.tidemark.common.disk.DiskThreads;
 import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.concurrent.CompletableFuture;

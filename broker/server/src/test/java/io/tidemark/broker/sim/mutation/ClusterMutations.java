@@ -178,7 +178,7 @@ public final class ClusterMutations {
                             "charge(writes(), writer, bytes)",
                             "charge(writes(), id, bytes)")),
             new Mutation("dirty bytes have no limit", SlowDisks.class, 0,
-                    "io.tidemark.common.port.write.WriteBack",
+                    "io.tidemark.common.disk.WriteBack",
                     "if (roomBytes >= shareBytes / 2)", "if (true)"));
 
     private static final List<Mutation> OF_TRANSACTIONS = List.of(

@@ -18,7 +18,7 @@ import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.task.Countdown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.tidemark.broker.share.deadletter;
 
 import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Backoff;
+import io.tidemark.common.task.LogLimiter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

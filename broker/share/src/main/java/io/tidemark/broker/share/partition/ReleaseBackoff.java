@@ -1,7 +1,7 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.task.Backoff;
 
 /**
  * The pause before a released record is delivered again (KIP-1395).

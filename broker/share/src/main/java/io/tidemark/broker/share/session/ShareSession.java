@@ -1,8 +1,8 @@
 package io.tidemark.broker.share.session;
 
 import io.tidemark.broker.share.SharePartitionId;
-import io.tidemark.common.port.MemoryAccount;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryAccount;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package io.tidemark.broker.share.session;
 
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.common.port.MemoryBudget;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

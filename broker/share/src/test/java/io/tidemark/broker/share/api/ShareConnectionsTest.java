@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
-import io.tidemark.common.port.StateKind;
+import io.tidemark.common.budget.StateKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

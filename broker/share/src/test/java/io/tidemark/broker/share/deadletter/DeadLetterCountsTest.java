@@ -3,8 +3,8 @@ package io.tidemark.broker.share.deadletter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metrics.MetricPage;
-import io.tidemark.common.port.EventLoopShard;
-import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.common.system.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.LevelCost;
 import java.util.Set;

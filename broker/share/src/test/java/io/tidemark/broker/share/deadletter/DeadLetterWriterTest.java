@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.request.LeaderResponse;
 import io.tidemark.sim.LoggedLines;

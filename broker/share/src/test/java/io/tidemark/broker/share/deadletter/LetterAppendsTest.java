@@ -11,8 +11,9 @@ import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.Listener;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.peer.PeerNetwork;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.sim.FailingFaultHandler;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,7 +60,7 @@ class LetterAppendsTest {
                 Events.created(Events.partition(id, 0, TestBroker.SELF))), 1).after());
         BrokerCalls calls = new BrokerCalls(shards.shard(0), _ -> Optional.of(
                 Listener.newBuilder().setHost("127.0.0.1").setPort(leader.port()).build()),
-                BrokerConnector.of(shards.shard(0), Runnable::run, LinkSecurity.NONE, () -> ""));
+                BrokerConnector.of(shards.shard(0), Runnable::run, LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), () -> ""));
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
         new LetterAppends(images, leader.host, calls, SystemClock.INSTANCE).append(
                 new TopicIdPartition(id, 0, "dlq.a"), MemoryRecords.withRecords(Compression.NONE, letters),

@@ -14,7 +14,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedScheduler;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.share.partition;
 
 import io.tidemark.broker.share.SharePartitionId;
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;

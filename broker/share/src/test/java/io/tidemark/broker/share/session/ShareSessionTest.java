@@ -2,7 +2,7 @@ package io.tidemark.broker.share.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;

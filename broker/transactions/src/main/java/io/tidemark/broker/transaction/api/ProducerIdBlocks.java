@@ -1,8 +1,8 @@
 package io.tidemark.broker.transaction.api;
 
 import io.tidemark.broker.api.Forwarding;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;

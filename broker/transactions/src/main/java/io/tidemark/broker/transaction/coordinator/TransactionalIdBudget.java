@@ -1,8 +1,8 @@
 package io.tidemark.broker.transaction.coordinator;
 
 import io.tidemark.broker.transaction.state.TransactionsState;
-import io.tidemark.common.port.MemoryBudgets;
-import io.tidemark.common.port.StateKind;
+import io.tidemark.common.budget.MemoryBudgets;
+import io.tidemark.common.budget.StateKind;
 
 /** Decides whether this broker has memory for another transactional id. Thread-safe. */
 record TransactionalIdBudget(MemoryBudgets budgets) {

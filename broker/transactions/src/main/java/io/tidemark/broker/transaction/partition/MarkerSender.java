@@ -6,7 +6,7 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.port.Countdown;
+import io.tidemark.common.task.Countdown;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.broker.api.Forwarding;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedScheduler;

@@ -4,7 +4,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.transactional.TransactionVerification;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.message.AllocateProducerIdsResponseData;

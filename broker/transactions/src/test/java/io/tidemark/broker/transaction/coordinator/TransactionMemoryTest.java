@@ -11,7 +11,7 @@ import io.tidemark.broker.transaction.state.TransactionRecord;
 import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
 import io.tidemark.broker.transactional.TransactionalProducer;
-import io.tidemark.common.port.StateKind;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.LiveHeap;
 import java.util.List;

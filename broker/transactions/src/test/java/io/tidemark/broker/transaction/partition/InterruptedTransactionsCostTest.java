@@ -11,7 +11,7 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.PastDeletion;
 import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceRequest;

@@ -4,7 +4,7 @@ import io.tidemark.cli.Converters;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.Position;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

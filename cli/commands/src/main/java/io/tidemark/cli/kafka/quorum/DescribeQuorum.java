@@ -4,7 +4,7 @@ import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -11,7 +11,7 @@ import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.registry.SettingsClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.tidemark.cli.verify.history;
 
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.OmitNull;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -2,7 +2,7 @@ package io.tidemark.cli.verify.workload;
 
 import io.tidemark.cli.StopSignal;
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.system.BoundedPool;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import io.tidemark.cli.verify.history.OperationStep.Polled;
 import io.tidemark.cli.verify.history.ReadRecordList;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.LogOffsets;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

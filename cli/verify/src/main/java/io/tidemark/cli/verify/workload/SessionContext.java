@@ -4,7 +4,7 @@ import io.tidemark.cli.verify.history.HistoryClient;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import io.tidemark.common.admin.cluster.Position.AtOffset;
 import io.tidemark.common.admin.cluster.Position.AtTime;
 import io.tidemark.common.admin.cluster.Position.BeforeEnd;
 import io.tidemark.common.admin.cluster.Position.End;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.common.text.PropertiesDecoder;
 import java.io.IOException;
 import java.io.StringReader;

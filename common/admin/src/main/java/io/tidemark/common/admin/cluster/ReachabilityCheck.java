@@ -2,7 +2,7 @@ package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.PollingPause;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.errors.TimeoutException;
 

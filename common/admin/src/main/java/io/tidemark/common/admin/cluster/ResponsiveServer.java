@@ -1,6 +1,6 @@
 package io.tidemark.common.admin.cluster;
 
-import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.system.BoundedPool;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;

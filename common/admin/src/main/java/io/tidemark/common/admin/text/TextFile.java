@@ -1,7 +1,7 @@
 package io.tidemark.common.admin.text;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.port.IoReason;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.common.text.TextEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;

@@ -1,6 +1,6 @@
 package io.tidemark.common.config.key;
 
-import io.tidemark.common.port.StateKind;
+import io.tidemark.common.budget.StateKind;
 
 /** The keys for the memory budgets. */
 public final class MemoryKeys {

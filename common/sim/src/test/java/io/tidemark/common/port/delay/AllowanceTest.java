@@ -2,6 +2,9 @@ package io.tidemark.common.port.delay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.peer.Allowance;
+import io.tidemark.common.peer.Congestion;
+import io.tidemark.common.peer.TimerLag;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import org.junit.jupiter.api.Test;

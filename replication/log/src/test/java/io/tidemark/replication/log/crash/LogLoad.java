@@ -1,13 +1,13 @@
 package io.tidemark.replication.log.crash;
 
-import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.port.HaltingFaultHandler;
-import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.ShardGroup;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.HaltingFaultHandler;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.Batches;

@@ -2,7 +2,7 @@ package io.tidemark.replication.log.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.inspect.PartitionCheck;
 import io.tidemark.replication.inspect.PartitionFiles;

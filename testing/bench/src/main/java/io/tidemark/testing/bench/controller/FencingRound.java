@@ -2,11 +2,11 @@ package io.tidemark.testing.bench.controller;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.HaltingFaultHandler;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.HaltingFaultHandler;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.ClusterFormation;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.ControllerLimits;

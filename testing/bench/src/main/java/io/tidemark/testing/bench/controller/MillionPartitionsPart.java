@@ -1,7 +1,7 @@
 package io.tidemark.testing.bench.controller;
 
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.Part;

@@ -1,7 +1,7 @@
 package io.tidemark.testing.bench.controller;
 
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.ControllerCommand;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.decision.config.IncrementalAlterConfigs;

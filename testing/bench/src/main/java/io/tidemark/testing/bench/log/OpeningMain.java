@@ -1,7 +1,7 @@
 package io.tidemark.testing.bench.log;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.testing.bench.Figures;
 import java.io.IOException;

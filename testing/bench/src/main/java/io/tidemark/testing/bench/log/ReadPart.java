@@ -1,7 +1,7 @@
 package io.tidemark.testing.bench.log;
 
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.LogRead;

@@ -1,6 +1,6 @@
 package io.tidemark.testing.bench.log;
 
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.cluster.DirectoryTree;

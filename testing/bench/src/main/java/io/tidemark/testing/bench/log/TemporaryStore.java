@@ -1,10 +1,10 @@
 package io.tidemark.testing.bench.log;
 
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.HaltingFaultHandler;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.system.HaltingFaultHandler;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;

@@ -3,7 +3,7 @@ package io.tidemark.testing.bench.log;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FileIdentity;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;

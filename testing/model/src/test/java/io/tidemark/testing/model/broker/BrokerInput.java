@@ -1,6 +1,6 @@
 package io.tidemark.testing.model.broker;
 
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.testing.model.controller.MetadataSnapshot;

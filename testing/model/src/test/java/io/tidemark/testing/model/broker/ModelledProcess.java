@@ -10,7 +10,7 @@ import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.LogEndReport;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.PartitionLog;

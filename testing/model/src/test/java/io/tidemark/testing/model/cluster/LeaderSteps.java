@@ -1,6 +1,6 @@
 package io.tidemark.testing.model.cluster;
 
-import io.tidemark.common.port.Outcome;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.testing.model.broker.BrokerInput.FetchArrives;
 import io.tidemark.testing.model.broker.BrokerInput.LagChecked;
 import io.tidemark.testing.model.broker.BrokerInput.ProposalEnds;

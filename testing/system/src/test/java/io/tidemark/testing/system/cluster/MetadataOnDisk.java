@@ -4,7 +4,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ImageFingerprint;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.MetadataRecord;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.controller.inspect.LoadedMetadata;
 import io.tidemark.controller.inspect.MetadataEntrySink;
 import io.tidemark.controller.inspect.MetadataLogReader;

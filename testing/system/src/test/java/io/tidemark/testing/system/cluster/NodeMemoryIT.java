@@ -3,7 +3,7 @@ package io.tidemark.testing.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.system.OutOfMemory;
 import io.tidemark.testing.cluster.AotCache;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.CreatedTopics;

@@ -3,7 +3,7 @@ package io.tidemark.testing.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.ServerCluster;

@@ -3,7 +3,7 @@ package io.tidemark.testing.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.console.web.Href;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.tidemark.testing.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;

@@ -3,8 +3,8 @@ package io.tidemark.testing.system.healing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tidemark.common.port.BallastDisk;
-import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.disk.BallastDisk;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.testing.cluster.LoopImages;
 import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.Pause;

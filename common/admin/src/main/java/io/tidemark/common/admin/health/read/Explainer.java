@@ -19,7 +19,7 @@ import io.tidemark.common.admin.health.ObservedPartition;
 import io.tidemark.common.admin.health.ObservedShareGroup;
 import io.tidemark.common.admin.health.ShareGroupDiagnosis;
 import io.tidemark.common.admin.health.Subject;
-import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.system.SystemClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,0 @@
-/**
- * Measurements with which failure detectors tell a slow peer or a busy machine from a failure.
- *
- * <p><b>Threads.</b> Everything is safe on any thread, without a lock.
- */
-@NullMarked
-package io.tidemark.common.port.delay;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package io.tidemark.common.disk;
+
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.ForwardingDiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/** A segment's file, which tells the {@link WriteBack} of its directory how it grows. */
+final class PacedFile extends ForwardingDiskFile {
+    /** Only whole blocks count: an append to a page that is being written back may have to wait for the disk. */
+    static final int BLOCK_BYTES = 64 << 10;
+
+    private final Path path;
+    private final WriteBack writeBack;
+    private WriteBack.DirtyTail tail;
+    private long uncountedBytes;
+
+    PacedFile(DiskFile file, Path path, WriteBack writeBack) throws IOException {
+        super(file);
+        this.path = path;
+        this.writeBack = writeBack;
+        tail = beginTail();
+    }
+
+    private WriteBack.DirtyTail beginTail() throws IOException {
+        long size = file.size();
+        uncountedBytes = size % BLOCK_BYTES;
+        return new WriteBack.DirtyTail(path, size - uncountedBytes);
+    }
+
+    @Override
+    public void append(ByteBuffer[] buffers, int from, int count) throws IOException {
+        for (int i = from; i < from + count; i++)
+            uncountedBytes += buffers[i].remaining();
+        file.append(buffers, from, count);
+        countBlocks();
+    }
+
+    @Override
+    public void append(ByteBuffer buffer) throws IOException {
+        uncountedBytes += buffer.remaining();
+        file.append(buffer);
+        countBlocks();
+    }
+
+    private void countBlocks() {
+        if (uncountedBytes < BLOCK_BYTES)
+            return;
+        writeBack.appended(tail, uncountedBytes - uncountedBytes % BLOCK_BYTES);
+        uncountedBytes %= BLOCK_BYTES;
+    }
+
+    @Override
+    public void truncate(long size) throws IOException {
+        file.truncate(size);
+        tail = beginTail();
+    }
+}

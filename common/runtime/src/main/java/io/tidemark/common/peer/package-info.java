@@ -1,0 +1,9 @@
+/**
+ * Measurements with which failure detectors tell a slow peer or a busy machine from a failure.
+ *
+ * <p><b>Threads.</b> Everything is safe on any thread, without a lock.
+ */
+@NullMarked
+package io.tidemark.common.peer;
+
+import org.jspecify.annotations.NullMarked;

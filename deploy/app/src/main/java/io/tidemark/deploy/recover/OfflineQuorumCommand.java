@@ -1,8 +1,0 @@
-package io.tidemark.deploy.recover;
-
-import io.tidemark.cli.quorum.QuorumCommand;
-import picocli.CommandLine.Command;
-
-/** {@code tidemark quorum}, with the subcommand that needs a node's files. */
-@Command(name = "quorum", subcommands = RecoverCommand.class)
-public final class OfflineQuorumCommand extends QuorumCommand {}

@@ -19,6 +19,7 @@
   <!-- The product. The profile "tests" adds the simulator and testing/. -->
   <modules>
     <module>common/port</module>
+    <module>common/runtime</module>
     <module>common/core</module>
     <module>common/schema</module>
     <module>common/admin</module>
@@ -30,6 +31,7 @@
     <module>controller/client</module>
     <module>controller/jraft</module>
     <module>controller/quorum</module>
+    <module>broker/network</module>
     <module>broker/core</module>
     <module>broker/coordinator</module>
     <module>broker/share</module>
@@ -39,12 +41,14 @@
     <module>broker/http</module>
     <module>broker/registry</module>
     <module>broker/backup</module>
+    <module>broker/catalog</module>
     <module>broker/search</module>
     <module>broker/console</module>
     <module>broker/server</module>
     <module>cli/commands</module>
     <module>cli/verify</module>
     <module>deploy/junit</module>
+    <module>deploy/recovery</module>
     <module>deploy/app</module>
   </modules>
 

@@ -10,8 +10,13 @@
   </parent>
   <artifactId>tidemark-broker</artifactId>
   <name>broker/core</name>
-  <description>What every feature of a broker builds on: network, router, access control, produce, fetch and replicas.</description>
+  <description>What every feature of a broker builds on: router, access control, produce, fetch and replicas.</description>
   <dependencies>
+    <dependency>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-network</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-partition</artifactId>
@@ -49,6 +54,13 @@
           <groupId>io.tidemark</groupId>
           <artifactId>tidemark-sim</artifactId>
           <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.tidemark</groupId>
+          <artifactId>tidemark-network</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-port</artifactId>
+      <artifactId>tidemark-runtime</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

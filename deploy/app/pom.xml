@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-server</artifactId>
+      <artifactId>tidemark-recovery</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -129,7 +129,7 @@ keep_reporting() {
 newer_sources() {
   local stamp=$1 newer
   [[ -e $stamp ]] || return 0
-  newer=$(find "$root"/{pom.xml,common,replication,controller,broker,cli,deploy/app,deploy/junit} "${@:2}" \
+  newer=$(find "$root"/{pom.xml,common,replication,controller,broker,cli,deploy/{app,junit,recovery}} "${@:2}" \
     \( -name target -o -path '*/src/test' \) -prune -o -type f -newer "$stamp" -print -quit)
   [[ -n $newer ]]
 }

@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-app</artifactId>
+      <artifactId>tidemark-recovery</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
     </dependency>

@@ -1,5 +1,6 @@
 /**
- * Keeps slow and hung disks from blocking the shards that append to them. docs/internals/slow-disks.md explains the rules.
+ * Keeps slow and hung disks from blocking the shards that append to them, and completes writes on full ones
+ * ({@code BallastDisk}). docs/internals/slow-disks.md explains the rules.
  *
  * <p><b>Structure.</b> The logs of a broker use a {@link io.tidemark.common.disk.PacedDisk}, and their replicas obey
  * its {@link io.tidemark.common.disk.DirectoryWrites}. For each log directory, {@code WriteBack} limits the dirty

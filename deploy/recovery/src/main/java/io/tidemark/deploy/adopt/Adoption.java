@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param progress gets lines for the operator while the logs are scanned
  */
-record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
+public record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
     private static final int KAFKAS_MIN_INSYNC_REPLICAS = 1;
     private static final long PROGRESS_BYTES = 1L << 30;
 
     /** Checks what one node can know. Takes no lock, so Kafka may be running. */
-    AdoptionResult check() throws IOException, CorruptStateFileException, CommandException {
+    public AdoptionResult check() throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = inspect(directories, List.of());
             return AdoptionResult.of(config, own, own.image(), null,
@@ -32,7 +32,7 @@ record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
         }
     }
 
-    AdoptionResult prepare(ReportFolder folder)
+    public AdoptionResult prepare(ReportFolder folder)
             throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = lockAndInspect(directories);
@@ -44,7 +44,7 @@ record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
     }
 
     /** @param folder null for a cluster of one node */
-    AdoptionResult adopt(@Nullable ReportFolder folder, boolean isDryRun)
+    public AdoptionResult adopt(@Nullable ReportFolder folder, boolean isDryRun)
             throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = lockAndInspect(directories).forOthers();
@@ -67,7 +67,7 @@ record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
         }
     }
 
-    void undo(boolean isDryRun) throws IOException, CorruptStateFileException, CommandException {
+    public void undo(boolean isDryRun) throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             directories.lock();
             if (!isDryRun)

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param adoptionId null until the reports of all nodes are known
  * @param outcome what has changed and what comes next, for the operator
  */
-record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffset, List<Integer> voters,
+public record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffset, List<Integer> voters,
         List<Integer> brokers, int topics, int partitions, int acls, int scramCredentials,
         int delegationTokens,
         int quotas, @Nullable String adoptionId, String outcome, List<String> warnings) {
@@ -32,7 +32,7 @@ record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffse
                 AdoptionRules.warnings(source.image(), config));
     }
 
-    void print(PrintWriter out) {
+    public void print(PrintWriter out) {
         out.printf("Cluster %s, from the metadata of node %d (epoch %d, end offset %d)%n",
                 Printable.of(clusterId), sourceNode, epoch, endOffset);
         out.printf("  voters %s, brokers %s, topics %d, partitions %d%n", voters, brokers, topics,

@@ -26,7 +26,7 @@ import org.apache.kafka.common.Uuid;
  * The folder with a file {@code node-ID.report} for each node. A file has a CRC-32C of the rest, the format's version,
  * and the fields of a {@link NodeReport} in Kafka's flexible encoding.
  */
-record ReportFolder(Disk disk, Path path) {
+public record ReportFolder(Disk disk, Path path) {
     private static final int VERSION = 1;
     /** A partition takes about 60 bytes, and a replica 32. */
     private static final int MAX_BYTES = 256 << 20;

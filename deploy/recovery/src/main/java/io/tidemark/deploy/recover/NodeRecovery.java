@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * first change to the last, the node keeps its own report: that file stops the node from starting, and gives a repeated
  * step the same input.
  */
-record NodeRecovery(Disk disk, NodeConfig config, Randomness randomness) {
+public record NodeRecovery(Disk disk, NodeConfig config, Randomness randomness) {
     /** Returns the outcome for the operator. */
-    String prepare(Path folder) throws IOException, CorruptStateFileException, CommandException {
+    public String prepare(Path folder) throws IOException, CorruptStateFileException, CommandException {
         try (HeldLocks locks = new HeldLocks()) {
             lock(locks);
             RecoveryReport own = disk.exists(begun()) ? RecoveryReport.read(disk, begun()) : inspect(true);
@@ -47,7 +47,7 @@ record NodeRecovery(Disk disk, NodeConfig config, Randomness randomness) {
     }
 
     /** Returns the outcome for the operator. */
-    String undo() throws IOException, CommandException {
+    public String undo() throws IOException, CommandException {
         try (HeldLocks locks = new HeldLocks()) {
             lock(locks);
             if (disk.exists(begun()))
@@ -65,7 +65,7 @@ record NodeRecovery(Disk disk, NodeConfig config, Randomness randomness) {
      *
      * @param folder has the reports of all nodes; null to recover from this node alone
      */
-    RecoveryResult recover(@Nullable Path folder, Set<Integer> without, boolean isDryRun)
+    public RecoveryResult recover(@Nullable Path folder, Set<Integer> without, boolean isDryRun)
             throws IOException, CorruptStateFileException, CommandException {
         try (HeldLocks locks = new HeldLocks()) {
             if (!isDryRun)

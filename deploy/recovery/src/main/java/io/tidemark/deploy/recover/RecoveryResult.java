@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param writtenAt when that was last written, in ISO 8601
  * @param outcome what has changed and what comes next, for the operator
  */
-record RecoveryResult(String clusterId, long recoveryId, int sourceNode, String source, String writtenAt,
+public record RecoveryResult(String clusterId, long recoveryId, int sourceNode, String source, String writtenAt,
         List<ReportedNode> nodes, List<Integer> voters, int topics, int partitions,
         List<LogDifference> differences,
         StaleSettings mayBeOutOfDate, List<String> warnings, String outcome) {
@@ -85,7 +85,7 @@ record RecoveryResult(String clusterId, long recoveryId, int sourceNode, String 
         return warnings;
     }
 
-    void print(PrintWriter out) {
+    public void print(PrintWriter out) {
         out.printf("Recovery %d of cluster %s%n", recoveryId, Printable.of(clusterId));
         nodes.forEach(each -> out.printf("  node %d has %s%n", each.id(), each.contents()));
         out.printf("  metadata from %s on node %d%n", ConsoleText.sanitize(source), sourceNode);

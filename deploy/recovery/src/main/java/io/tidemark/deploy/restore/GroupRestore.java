@@ -20,12 +20,12 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param lowered how many of them were beyond the restored records, and are at their end instead
  */
-record GroupRestore(String group, Map<TopicPartition, OffsetAndMetadata> offsets, int lowered) {
+public record GroupRestore(String group, Map<TopicPartition, OffsetAndMetadata> offsets, int lowered) {
     /** A commit, and the end of its restored partition. */
     private record Found(Commit commit, long endOffset) {}
 
     /** Returns the groups with offsets in these topics. Of several clusters that had a topic, the last commit counts. */
-    static List<GroupRestore> of(Collection<CatalogOffsets> stored, List<TopicRestore> topics) {
+    public static List<GroupRestore> of(Collection<CatalogOffsets> stored, List<TopicRestore> topics) {
         Map<String, TopicRestore> byId = topics.stream()
                 .collect(Collectors.toMap(each -> each.topic().id(), each -> each));
         Map<String, Map<TopicPartition, Found>> groups = new TreeMap<>();
@@ -52,7 +52,7 @@ record GroupRestore(String group, Map<TopicPartition, OffsetAndMetadata> offsets
     }
 
     /** Commits the offsets of the partitions in which the group has none yet. */
-    void commit(ClusterClient cluster) throws CommandException {
+    public void commit(ClusterClient cluster) throws CommandException {
         Map<TopicPartition, OffsetAndMetadata> missing = new HashMap<>(offsets);
         cluster.await(cluster.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
                 .forEach((partition, committed) -> {

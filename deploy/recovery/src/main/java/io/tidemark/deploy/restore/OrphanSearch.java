@@ -29,7 +29,7 @@ import org.apache.kafka.common.Uuid;
  * Finds the objects that no cluster will read again. Objects with names that no node writes are left alone, and so are
  * topics that are merely unknown: they may be those of another cluster, whose description is lost or not listed.
  */
-final class OrphanSearch {
+public final class OrphanSearch {
     private static final Pattern PARTITION = Pattern
             .compile(Pattern.quote(ObjectNames.TOPICS) + "[^/]+/([A-Za-z0-9_-]{22})/\\d+/");
 
@@ -37,8 +37,8 @@ final class OrphanSearch {
     private static final int MAX_ATTEMPTS = 5;
 
     /** Objects in one folder, why they can go, and how. */
-    record Orphans(String folder, String reason, List<StoredObject> objects, Removal removal) {
-        long bytes() {
+    public record Orphans(String folder, String reason, List<StoredObject> objects, Removal removal) {
+        public long bytes() {
             return objects.stream().mapToLong(StoredObject::size).sum();
         }
     }
@@ -51,10 +51,10 @@ final class OrphanSearch {
      * @param withDiverged whether segments of this cluster count whose history an unclean election has ended
      * @param abandoned topics that no cluster has, and that are not wanted any more
      */
-    record Criteria(long writtenBeforeMs, boolean withDiverged, Set<Uuid> abandoned) {}
+    public record Criteria(long writtenBeforeMs, boolean withDiverged, Set<Uuid> abandoned) {}
 
     /** The topics of the cluster that sweeps. */
-    interface ClusterTopics {
+    public interface ClusterTopics {
         boolean has(Uuid topicId) throws CommandException;
     }
 
@@ -65,7 +65,7 @@ final class OrphanSearch {
     private final List<Orphans> found = new ArrayList<>();
     private final Map<Uuid, String> undescribed = new LinkedHashMap<>();
 
-    OrphanSearch(Catalog catalog, ClusterTopics topics, Criteria criteria, Consumer<String> problems) {
+    public OrphanSearch(Catalog catalog, ClusterTopics topics, Criteria criteria, Consumer<String> problems) {
         this.catalog = catalog;
         this.topics = topics;
         this.criteria = criteria;
@@ -73,7 +73,7 @@ final class OrphanSearch {
     }
 
     /** Returns the orphans in the order in which they can be deleted. */
-    List<Orphans> run() throws IOException, CommandException {
+    public List<Orphans> run() throws IOException, CommandException {
         Map<String, List<StoredObject>> folders = byFolder(catalog.list(ObjectNames.TOPICS));
         Map<String, StoredObject> described = catalog.list(Catalog.TOPICS).stream()
                 .collect(Collectors.toMap(StoredObject::name, each -> each));
@@ -93,7 +93,7 @@ final class OrphanSearch {
     }
 
     /** The folders of the topics that were kept although nothing describes them, by their ids. */
-    Map<Uuid, String> undescribed() {
+    public Map<Uuid, String> undescribed() {
         return undescribed;
     }
 

@@ -25,7 +25,7 @@ import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.jspecify.annotations.Nullable;
 
 /** The topics that the store describes, and which cluster has each of them now. */
-final class StoredTopics {
+public final class StoredTopics {
     private final ClusterClient cluster;
     private final Catalog catalog;
     private final List<CatalogTopic> topics;
@@ -34,7 +34,7 @@ final class StoredTopics {
     private @Nullable Set<String> keptIds;
 
     /** @param problems gets a sentence for each object that cannot be used */
-    StoredTopics(ClusterClient cluster, Catalog catalog, Consumer<String> problems) throws IOException {
+    public StoredTopics(ClusterClient cluster, Catalog catalog, Consumer<String> problems) throws IOException {
         this.cluster = cluster;
         this.catalog = catalog;
         this.topics = catalog.topics(damage -> problems.accept("Left out: " + damage.getMessage()));
@@ -42,21 +42,21 @@ final class StoredTopics {
                 damage -> problems.accept("Left out: " + damage.getMessage()));
     }
 
-    List<CatalogTopic> all() {
+    public List<CatalogTopic> all() {
         return topics;
     }
 
-    boolean has(String nameOrId) {
+    public boolean has(String nameOrId) {
         return topics.stream().anyMatch(each -> each.name().equals(nameOrId) || each.id().equals(nameOrId));
     }
 
     /** Returns the topic with a name or an id. */
-    CatalogTopic named(String nameOrId) throws CommandException {
+    public CatalogTopic named(String nameOrId) throws CommandException {
         return single(topics, nameOrId);
     }
 
     /** As {@link #named}, but a name means a deleted topic only if no other has it. */
-    static CatalogTopic toRestore(List<CatalogTopic> topics, String nameOrId) throws CommandException {
+    public static CatalogTopic toRestore(List<CatalogTopic> topics, String nameOrId) throws CommandException {
         List<CatalogTopic> served = topics.stream()
                 .filter(each -> each.name().equals(nameOrId) && each.deletedAt().isEmpty()).toList();
         return single(served.isEmpty() ? topics : served, nameOrId);
@@ -77,7 +77,7 @@ final class StoredTopics {
     }
 
     /** Returns whether the cluster has a topic. Fails if it does not say so, for example for lack of a right. */
-    boolean isInCluster(Uuid topicId) throws CommandException {
+    public boolean isInCluster(Uuid topicId) throws CommandException {
         Boolean known = inCluster.get(topicId);
         if (known == null) {
             known = cluster.awaitUnless(UnknownTopicIdException.class,
@@ -90,7 +90,7 @@ final class StoredTopics {
     }
 
     /** Returns whether the cluster has deleted a topic, and can still undelete it. */
-    boolean isKept(Uuid topicId) throws CommandException {
+    public boolean isKept(Uuid topicId) throws CommandException {
         if (keptIds == null)
             keptIds = DeletedTopicsClient.open(cluster).all().stream().map(DeletedTopicSummary::id)
                     .collect(Collectors.toSet());
@@ -98,17 +98,17 @@ final class StoredTopics {
     }
 
     /** Returns the lease of the broker that has claimed a partition's folder. */
-    Optional<WriterLease> ownerOf(String folder) throws IOException {
+    public Optional<WriterLease> ownerOf(String folder) throws IOException {
         Optional<Owner> owner = PartitionClaim.ownerOf(catalog.store(), folder);
         return owner.isEmpty() ? Optional.empty() : catalog.lease(owner.get().token().writerId());
     }
 
-    static boolean isRunning(WriterLease lease) {
+    public static boolean isRunning(WriterLease lease) {
         return lease.remainingMs(SystemClock.INSTANCE.wallMs()) > 0;
     }
 
     /** Returns whether a running cluster has restored a topic, and has not described it yet. */
-    boolean isBeingRestored(CatalogTopic topic) throws IOException {
+    public boolean isBeingRestored(CatalogTopic topic) throws IOException {
         String first = topic.folder() + "0/";
         return PartitionClaim.ownerOf(catalog.store(), first)
                 .filter(owner -> RestoredTopic.isBetween(topic.leaderEpoch(), owner.leaderEpoch()))
@@ -117,7 +117,7 @@ final class StoredTopics {
     }
 
     /** Says in a sentence which running cluster uses a topic, if one does. */
-    Optional<String> userOf(String topicId, String name) {
+    public Optional<String> userOf(String topicId, String name) {
         return running.userOf(topicId, name);
     }
 }

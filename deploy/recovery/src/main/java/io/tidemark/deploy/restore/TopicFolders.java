@@ -16,16 +16,16 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
 /** Finds the folders of a cluster's topics. One that was undeleted under another name still uses its first folder. */
-final class TopicFolders {
+public final class TopicFolders {
     private final ObjectStore store;
     private final Map<Uuid, String> originalNames = new HashMap<>();
 
-    TopicFolders(ObjectStore store, List<CatalogTopic> described) {
+    public TopicFolders(ObjectStore store, List<CatalogTopic> described) {
         this.store = store;
         described.forEach(each -> originalNames.put(each.topicId(), each.originalName()));
     }
 
-    RemoteLocation locate(TopicIdPartition partition) throws IOException {
+    public RemoteLocation locate(TopicIdPartition partition) throws IOException {
         String name = originalNames.get(partition.topicId());
         if (name == null) {
             name = search(partition.topic(), partition.topicId());

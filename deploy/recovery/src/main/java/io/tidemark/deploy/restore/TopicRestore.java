@@ -21,12 +21,12 @@ import org.apache.kafka.clients.admin.NewTopic;
  * @param leaderEpoch the greatest leader epoch that the store knows of
  * @param isInCluster whether an earlier attempt has created it already
  */
-record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch, boolean isInCluster) {
+public record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch, boolean isInCluster) {
     /** The records of a partition. */
-    record Extent(long startOffset, long endOffset, long bytes) {}
+    public record Extent(long startOffset, long endOffset, long bytes) {}
 
     /** Reads the manifests of a topic's partitions. */
-    static TopicRestore read(ObjectStore store, CatalogTopic topic, boolean isInCluster) throws IOException {
+    public static TopicRestore read(ObjectStore store, CatalogTopic topic, boolean isInCluster) throws IOException {
         List<Extent> partitions = new ArrayList<>();
         int leaderEpoch = topic.leaderEpoch();
         for (int i = 0; i < topic.partitions(); i++) {
@@ -40,11 +40,11 @@ record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch
     }
 
     /** The number of offsets; a compacted topic has fewer records. */
-    long offsets() {
+    public long offsets() {
         return partitions.stream().mapToLong(each -> each.endOffset - each.startOffset).sum();
     }
 
-    long bytes() {
+    public long bytes() {
         return partitions.stream().mapToLong(Extent::bytes).sum();
     }
 
@@ -54,7 +54,7 @@ record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch
      *
      * @param defaults the configs that a new topic gets in the cluster
      */
-    NewTopic request(int replicationFactor, Config defaults) {
+    public NewTopic request(int replicationFactor, Config defaults) {
         Map<String, String> configs = new TreeMap<>(topic.configs());
         configs.remove(TopicKeys.LEADER_REPLICATION_THROTTLED_REPLICAS.name());
         configs.remove(TopicKeys.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());

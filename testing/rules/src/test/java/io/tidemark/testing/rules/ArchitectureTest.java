@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the permitted dependencies between modules and packages, and which APIs are reserved for the ports. */
 class ArchitectureTest {
     private static final String CONSOLE = "io.tidemark.broker.console";
-    private static final String PORT = "io.tidemark.common.port";
+    private static final String PORT = "io.tidemark.common.system";
 
     /** The classes that open files without the disk port, each with its reason. */
     private static final Map<String, String> OPENS_FILES = Map.of( //

@@ -22,6 +22,11 @@ final class ModuleDependencies {
     /** Each package of {@code common}, with the packages beside it that it may use. */
     static final Map<String, Set<String>> COMMON_PACKAGES = Map.ofEntries( //
             Map.entry("port", Set.of()), //
+            Map.entry("system", Set.of("port")), //
+            Map.entry("task", Set.of("port")), //
+            Map.entry("budget", Set.of()), //
+            Map.entry("disk", Set.of("port", "system")), //
+            Map.entry("peer", Set.of("port", "system", "task")), //
             Map.entry("id", Set.of("port")), //
             Map.entry("mirror", Set.of("metadata")), //
             Map.entry("status", Set.of("mirror", "metadata")), //
@@ -30,15 +35,15 @@ final class ModuleDependencies {
             Map.entry("schema", Set.of("text")), //
             Map.entry("balance", Set.of()), //
             Map.entry("metrics", Set.of("port")), //
-            Map.entry("plugin", Set.of("port")), //
-            Map.entry("config", Set.of("port", "id", "text", "plugin")), //
+            Map.entry("plugin", Set.of("port", "system", "task")), //
+            Map.entry("config", Set.of("port", "system", "task", "budget", "id", "text", "plugin")), //
             Map.entry("metadata", Set.of("port", "id")), //
             Map.entry("access", Set.of("port", "id", "metadata", "config", "plugin")), //
             Map.entry("quota", Set.of("metadata")), //
-            Map.entry("tls", Set.of("port", "config", "metrics")), //
-            Map.entry("sasl", Set.of("port", "config", "metadata", "access", "plugin")), //
+            Map.entry("tls", Set.of("port", "system", "config", "metrics")), //
+            Map.entry("sasl", Set.of("port", "system", "config", "metadata", "access", "plugin")), //
             Map.entry("admin",
-                    Set.of("port", "text", "config", "metadata", "access", "quota", "sasl", "status",
+                    Set.of("port", "system", "text", "config", "metadata", "access", "quota", "sasl", "status",
                             "mirror", "schema", "balance")));
 
     private ModuleDependencies() {}

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the project's rules that no compiler checks, in all sources. */
 class TidyTest {
-    private static final String PORT = "common/port/";
+    private static final String PORT = "common/system/";
     private static final String SIMULATED = "a simulation cannot replay it; ask the port";
 
     /** Calls that the product may only make in the listed places. */
@@ -49,7 +49,7 @@ class TidyTest {
                     Map.ofEntries(
                             Map.entry("common/config/PropertiesText",
                                     "overrides methods of java.util.Properties that are"),
-                            Map.entry("common/port/BallastDisk",
+                            Map.entry("common/disk/BallastDisk",
                                     "it is taken only when a write has failed, to delete files of a full disk"),
                             Map.entry("replication/directory/LogDirectory",
                                     "its checkpoints are written by I/O threads, never by a shard"),

@@ -1,9 +1,9 @@
-package io.tidemark.common.port;
+package io.tidemark.common.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.port.Shard;
 import io.tidemark.sim.FailingFaultHandler;
 import java.util.ArrayList;
 import java.util.List;

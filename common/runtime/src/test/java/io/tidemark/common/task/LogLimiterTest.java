@@ -1,8 +1,7 @@
-package io.tidemark.common.port;
+package io.tidemark.common.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.task.LogLimiter;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.List;

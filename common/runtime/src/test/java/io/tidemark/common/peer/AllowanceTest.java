@@ -1,10 +1,7 @@
-package io.tidemark.common.port.delay;
+package io.tidemark.common.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.peer.Allowance;
-import io.tidemark.common.peer.Congestion;
-import io.tidemark.common.peer.TimerLag;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,7 @@
-package io.tidemark.common.port;
+package io.tidemark.common.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.task.PacedExecutor;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;

@@ -1,10 +1,8 @@
-package io.tidemark.common.port;
+package io.tidemark.common.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.system.BoundedPool;
-import io.tidemark.common.system.ShardGroup;
 import io.tidemark.sim.FailingFaultHandler;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

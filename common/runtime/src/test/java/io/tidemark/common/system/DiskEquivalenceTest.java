@@ -1,4 +1,4 @@
-package io.tidemark.sim;
+package io.tidemark.common.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,9 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Disk.Entry;
 import io.tidemark.common.port.Disk.Mode;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.system.OsDisk;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.Seeds;
+import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

@@ -1,4 +1,4 @@
-package io.tidemark.sim;
+package io.tidemark.common.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +7,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Disk.Entry;
 import io.tidemark.common.port.Disk.Mode;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.system.OsDisk;
+import io.tidemark.sim.SimulatedDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

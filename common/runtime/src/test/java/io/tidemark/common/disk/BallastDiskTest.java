@@ -1,10 +1,12 @@
-package io.tidemark.common.port;
+package io.tidemark.common.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.disk.BallastDisk;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Disk.Mode;
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.ForwardingDisk;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;

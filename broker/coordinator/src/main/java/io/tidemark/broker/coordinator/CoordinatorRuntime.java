@@ -115,9 +115,10 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
     private int replicasOn(int brokerId) {
         TopicImage topic = images.get().topics().topic(kind.topic());
         int count = 0;
-        for (int number = 0; topic != null && number < topic.partitions().size(); number++)
+        for (int number = 0; topic != null && number < topic.partitions().size(); number++) {
             if (topic.partitions().get(number).replicas().contains(brokerId))
-            count++;
+                count++;
+        }
         return count;
     }
 

@@ -107,10 +107,11 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
             short version) {
         if (version < FIRST_WITH_FEATURES)
             return response;
-        for (SupportedFeature each : KnownFeatures.ALL)
+        for (SupportedFeature each : KnownFeatures.ALL) {
             if (each.getMinLevel() > 0 || version >= FIRST_WITH_LEVEL_0)
-            response.supportedFeatures().add(new SupportedFeatureKey().setName(each.getName())
-                    .setMinVersion((short) each.getMinLevel()).setMaxVersion((short) each.getMaxLevel()));
+                response.supportedFeatures().add(new SupportedFeatureKey().setName(each.getName())
+                        .setMinVersion((short) each.getMinLevel()).setMaxVersion((short) each.getMaxLevel()));
+        }
         image.features().byName().values().forEach(each -> response.finalizedFeatures()
                 .add(new FinalizedFeatureKey().setName(each.getName())
                         .setMinVersionLevel((short) each.getLevel())

@@ -18,13 +18,14 @@ class ErrorResponsesTest {
     @Test
     void everyRequestCanBeRefusedInEachVersionAlsoWithNullLists() {
         SoftAssertions all = new SoftAssertions();
-        for (ApiKeys key : ApiKeys.apisForListener(ListenerType.BROKER))
+        for (ApiKeys key : ApiKeys.apisForListener(ListenerType.BROKER)) {
             if (key != ApiKeys.PRODUCE)
-            for (short version : key.allVersions())
-                for (ApiMessage request : requests(key, version))
-                    all.assertThatCode(() -> BodyCodec.write(ErrorResponses.of(key, version, request,
-                            Errors.CLUSTER_AUTHORIZATION_FAILED, "no"), version))
-                            .as("%s %d: %s", key, version, request).doesNotThrowAnyException();
+                for (short version : key.allVersions())
+                    for (ApiMessage request : requests(key, version))
+                        all.assertThatCode(() -> BodyCodec.write(ErrorResponses.of(key, version, request,
+                                Errors.CLUSTER_AUTHORIZATION_FAILED, "no"), version))
+                                .as("%s %d: %s", key, version, request).doesNotThrowAnyException();
+        }
         all.assertAll();
     }
 

@@ -138,11 +138,12 @@ public abstract class GroupSimulation<T, M extends HeartbeatingMember<T>> {
             if (other != null && !other.equals(owner.identity()))
                 throw new AssertionError(part + " in epoch " + owner.epoch() + " belongs to " + other
                         + " and to " + owner.identity());
-            for (M each : members)
+            for (M each : members) {
                 if (!each.equals(owner) && exclusive(each.owned()).contains(part) && isMember(each)
                         && isMember(owner))
-                throw new AssertionError(owner.identity() + " is given " + part + " while "
-                        + each.identity() + " works on it");
+                    throw new AssertionError(owner.identity() + " is given " + part + " while "
+                            + each.identity() + " works on it");
+            }
         }
     }
 

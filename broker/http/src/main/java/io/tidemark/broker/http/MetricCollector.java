@@ -84,9 +84,10 @@ final class MetricCollector {
             return page;
         }, thread).whenCompleteAsync((page, failure) -> {
             // No reply is written before this task ends, so the page is not taken for unused meanwhile.
-            for (CompletableFuture<HttpReply> each : collecting)
+            for (CompletableFuture<HttpReply> each : collecting) {
                 if (!each.isDone())
-                each.complete(page != null ? reply(page) : failed(failure));
+                    each.complete(page != null ? reply(page) : failed(failure));
+            }
             collecting = List.of();
             beginNext();
         }, loop);

@@ -127,12 +127,13 @@ final class AclSelection {
         String name = AclNames.of(type);
         if (all.isEmpty())
             throw usageError("This client role needs no permission on a " + name);
-        for (AclOperation each : all)
+        for (AclOperation each : all) {
             if (each != AclOperation.ALL && !supported.contains(each))
-            throw usageError("%s is not a valid operation on a %s; valid operations: %s".formatted(
-                    AclNames.of(each),
-                    name,
-                    supported.stream().map(AclNames::of).collect(Collectors.joining(", "))));
+                throw usageError("%s is not a valid operation on a %s; valid operations: %s".formatted(
+                        AclNames.of(each),
+                        name,
+                        supported.stream().map(AclNames::of).collect(Collectors.joining(", "))));
+        }
         return all;
     }
 

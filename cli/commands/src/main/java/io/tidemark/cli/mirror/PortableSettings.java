@@ -56,9 +56,10 @@ final class PortableSettings {
     private static void inlineKey(KeyStore store, Map<String, String> settings)
             throws GeneralSecurityException {
         List<String> keys = new ArrayList<>();
-        for (String alias : Collections.list(store.aliases()))
+        for (String alias : Collections.list(store.aliases())) {
             if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class))
-            keys.add(alias);
+                keys.add(alias);
+        }
         if (keys.size() != 1)
             throw new KeyStoreException(
                     "the key store has " + keys.size() + " private keys; use one with only the mirror's key");

@@ -44,9 +44,10 @@ final class DirectDiskFile implements DiskFile {
 
     private static @Nullable OpenOption directOption() {
         try {
-            for (Object each : Class.forName("com.sun.nio.file.ExtendedOpenOption").getEnumConstants())
+            for (Object each : Class.forName("com.sun.nio.file.ExtendedOpenOption").getEnumConstants()) {
                 if (each instanceof OpenOption option && option.toString().equals("DIRECT"))
-                return option;
+                    return option;
+            }
             return null;
         } catch (ClassNotFoundException missing) {
             return null;

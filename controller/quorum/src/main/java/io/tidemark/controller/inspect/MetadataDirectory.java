@@ -38,9 +38,10 @@ public record MetadataDirectory(Disk disk, Path path) {
         Path inside = path.resolve(SegmentLogStorage.DIRECTORY_NAME);
         if (disk.exists(inside))
             return new MetadataDirectory(disk, inside);
-        for (String sign : SIGNS)
+        for (String sign : SIGNS) {
             if (disk.exists(path.resolve(sign)))
-            return new MetadataDirectory(disk, path);
+                return new MetadataDirectory(disk, path);
+        }
         return null;
     }
 

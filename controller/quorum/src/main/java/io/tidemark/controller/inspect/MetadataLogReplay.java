@@ -108,10 +108,11 @@ public final class MetadataLogReplay implements TopicNameLookup {
     }
 
     private void remember(MetadataBatch batch) {
-        for (MetadataRecord record : batch.getRecordsList())
+        for (MetadataRecord record : batch.getRecordsList()) {
             if (record.hasTopicCreated() && names.size() < MAX_NAMES)
-            names.put(UuidValues.toUuid(record.getTopicCreated().getTopicId()),
-                    record.getTopicCreated().getName());
+                names.put(UuidValues.toUuid(record.getTopicCreated().getTopicId()),
+                        record.getTopicCreated().getName());
+        }
     }
 
     /** Ids are never reused, so a later name is as good as an earlier one. */

@@ -109,9 +109,10 @@ public final class IndexScan implements AutoCloseable {
 
     /** Whether the entry is all zeros: Kafka preallocates its indexes and truncates them at a clean shutdown. */
     public boolean isBlank() {
-        for (int i = 0; i < width; i++)
+        for (int i = 0; i < width; i++) {
             if (block.get(at + i) != 0)
-            return false;
+                return false;
+        }
         return true;
     }
 

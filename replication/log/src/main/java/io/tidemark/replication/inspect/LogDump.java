@@ -150,9 +150,10 @@ public final class LogDump {
 
     private void showIndex(OffsetFile index) throws IOException {
         try (IndexScan scan = IndexScan.open(disk, index.path(), index.kind(), index.offset())) {
-            while (sink.wantsMore() && scan.next())
+            while (sink.wantsMore() && scan.next()) {
                 if (index.kind() == LogFileKind.TRANSACTION_INDEX || !scan.isBlank())
-                showEntry(index, scan);
+                    showEntry(index, scan);
+            }
             if (scan.bytesLeftOver() > 0)
                 sink.damage(Finding.of(index.path(), "its last " + scan.bytesLeftOver()
                         + " bytes are not a complete entry"));
@@ -181,9 +182,10 @@ public final class LogDump {
 
     private void showEpochs(PartitionFiles partition) throws IOException {
         try {
-            for (OffsetAndEpoch epoch : partition.view().leaderEpochs())
+            for (OffsetAndEpoch epoch : partition.view().leaderEpochs()) {
                 if (sink.wantsMore())
-                sink.epoch(partition.view().leaderEpochsFile(), epoch.leaderEpoch(), epoch.offset());
+                    sink.epoch(partition.view().leaderEpochsFile(), epoch.leaderEpoch(), epoch.offset());
+            }
         } catch (CorruptStateFileException e) {
             sink.damage(Finding.of(e));
         }

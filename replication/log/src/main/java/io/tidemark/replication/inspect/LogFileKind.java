@@ -30,9 +30,10 @@ public enum LogFileKind {
 
     /** Returns the kind of a file by its name, or null if it is of none. */
     public static @Nullable LogFileKind of(String name) {
-        for (LogFileKind kind : values())
+        for (LogFileKind kind : values()) {
             if (kind.offsetIn(name) != NO_OFFSET)
-            return kind;
+                return kind;
+        }
         return null;
     }
 

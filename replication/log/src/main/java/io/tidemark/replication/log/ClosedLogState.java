@@ -193,9 +193,10 @@ public final class ClosedLogState {
         finishDeletion(files, names, segments.first().baseOffset());
         Set<Long> bases = new HashSet<>();
         for (int i = 0; i < segments.count(); i++) bases.add(segments.get(i).baseOffset());
-        for (String name : disk.names(directory))
+        for (String name : disk.names(directory)) {
             if (SegmentFiles.isLeftover(name, bases))
-            disk.delete(directory.resolve(name));
+                disk.delete(directory.resolve(name));
+        }
         return true;
     }
 }

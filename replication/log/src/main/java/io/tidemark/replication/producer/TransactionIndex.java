@@ -249,10 +249,11 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
         if (file.read(into, index * ENTRY_BYTES) != into.limit())
             throw new CorruptStateFileException(path(),
                     "ends within entry " + index + " to " + (index + count));
-        for (int at = 0; at < into.limit(); at += ENTRY_BYTES)
+        for (int at = 0; at < into.limit(); at += ENTRY_BYTES) {
             if (into.getShort(at) != VERSION)
-            throw new CorruptStateFileException(path(),
-                    "entry version " + into.getShort(at) + ", not " + VERSION);
+                throw new CorruptStateFileException(path(),
+                        "entry version " + into.getShort(at) + ", not " + VERSION);
+        }
         return count;
     }
 

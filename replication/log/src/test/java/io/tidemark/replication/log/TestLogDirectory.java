@@ -117,9 +117,10 @@ public final class TestLogDirectory implements AutoCloseable {
     public static SortedMap<Long, String> values(PartitionLog log) throws IOException {
         SortedMap<Long, String> values = new TreeMap<>();
         for (MutableRecordBatch batch : batches(log))
-            for (Record record : batch)
+            for (Record record : batch) {
                 if (!batch.isControlBatch())
-                values.put(record.offset(), StandardCharsets.UTF_8.decode(record.value()).toString());
+                    values.put(record.offset(), StandardCharsets.UTF_8.decode(record.value()).toString());
+            }
         return values;
     }
 

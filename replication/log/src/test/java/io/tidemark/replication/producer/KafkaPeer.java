@@ -51,24 +51,27 @@ public final class KafkaPeer {
     }
 
     public static Object create(String type, @Nullable Object... arguments) {
-        for (Constructor<?> constructor : type(type).getDeclaredConstructors())
+        for (Constructor<?> constructor : type(type).getDeclaredConstructors()) {
             if (fits(constructor, arguments))
-            return invoke(() -> constructor.newInstance(arguments), constructor);
+                return invoke(() -> constructor.newInstance(arguments), constructor);
+        }
         throw new IllegalStateException("no constructor of " + type + " fits");
     }
 
     public static Object call(Object target, String method, @Nullable Object... arguments) {
         for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass())
-            for (Method candidate : declared(type, method))
+            for (Method candidate : declared(type, method)) {
                 if (fits(candidate, arguments))
-                return invoke(() -> candidate.invoke(target, arguments), candidate);
+                    return invoke(() -> candidate.invoke(target, arguments), candidate);
+            }
         throw new IllegalStateException("no method " + method + " of " + target.getClass() + " fits");
     }
 
     public static Object callStatic(String type, String method, @Nullable Object... arguments) {
-        for (Method candidate : declared(type(type), method))
+        for (Method candidate : declared(type(type), method)) {
             if (fits(candidate, arguments))
-            return invoke(() -> candidate.invoke(null, arguments), candidate);
+                return invoke(() -> candidate.invoke(null, arguments), candidate);
+        }
         throw new IllegalStateException("no method " + method + " of " + type + " fits");
     }
 

@@ -43,9 +43,10 @@ class ProducerSnapshotsTest {
             }
             ProducerStates recovered = new ProducerStates();
             ProducerSnapshot.decode(directory, snapshotOffset, snapshot, recovered);
-            for (RecordBatch batch : log)
+            for (RecordBatch batch : log) {
                 if (batch.baseOffset() >= snapshotOffset)
-                recovered.append(batch);
+                    recovered.append(batch);
+            }
             assertThat(recovered).as("seed %d", seed).hasToString(fromZero.toString());
             assertThat(LogStates.same(recovered, fromZero)).isTrue();
             recovered.onHighWatermark(Long.MAX_VALUE);

@@ -110,9 +110,10 @@ public final class ReplicaRepair {
     }
 
     private @Nullable DamagedPlace findOrAdd(Damage damage) {
-        for (DamagedPlace each : places)
+        for (DamagedPlace each : places) {
             if (each.contains(damage))
-            return each;
+                return each;
+        }
         DamagedPlace before = vanished;
         boolean isAgain = before != null && before.contains(damage)
                 && ports.nowMs() < before.dueMs;
@@ -161,9 +162,10 @@ public final class ReplicaRepair {
 
     private @Nullable DamagedPlace firstDue() {
         long now = ports.nowMs();
-        for (DamagedPlace each : places)
+        for (DamagedPlace each : places) {
             if (each.dueMs <= now)
-            return each;
+                return each;
+        }
         return null;
     }
 

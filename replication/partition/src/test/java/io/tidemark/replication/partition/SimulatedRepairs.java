@@ -39,9 +39,10 @@ final class SimulatedRepairs implements RepairSource {
         Call(RepairRequest request, Consumer<RepairResponse> response) {
             this.request = request;
             this.response = response;
-            for (SimulatedBroker broker : simulation().brokers())
+            for (SimulatedBroker broker : simulation().brokers()) {
                 if (broker.id != own() && !request.excluded().contains(broker.id))
-                left.add(broker.id);
+                    left.add(broker.id);
+            }
         }
 
         void tryNext() {

@@ -24,9 +24,10 @@ class ReplicaMoveCrashTest {
     @ParameterizedTest
     @EnumSource
     void crashAtAnyOperationLeavesOneReplicaWithAllAcknowledgedRecords(CrashKind kind) {
-        for (int operation = 1; operation <= MAX_OPERATIONS; operation++)
+        for (int operation = 1; operation <= MAX_OPERATIONS; operation++) {
             if (!crashIn(operation, kind))
-            break;
+                break;
+        }
         assertThat(crashes).isBetween(60, MAX_OPERATIONS - 1);
         assertThat(crashesAgain).isGreaterThan(crashes / 4);
         assertThat(inNewDirectory).isPositive();

@@ -25,9 +25,10 @@ record Targets(List<Target> all) {
     /** Returns the keys of the measured figures that miss their targets. */
     List<String> missed(Figures figures) {
         List<String> missed = new ArrayList<>();
-        for (Target target : all)
+        for (Target target : all) {
             if (target.isMissed(figures.number(target.key)))
-            missed.add(target.key);
+                missed.add(target.key);
+        }
         return missed;
     }
 

@@ -60,9 +60,10 @@ public record WrittenRecords(List<List<Long>> numbers) {
                 there.set((int) number);
                 before = number;
             }
-            for (long number : acknowledged.get(partition))
+            for (long number : acknowledged.get(partition)) {
                 if (!there.get((int) number))
-                complain(wrong, partition, number, "is missing");
+                    complain(wrong, partition, number, "is missing");
+            }
         }
         return wrong;
     }

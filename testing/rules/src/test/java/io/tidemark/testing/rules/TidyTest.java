@@ -133,6 +133,12 @@ class TidyTest {
     }
 
     @Test
+    void indentationShowsWhatAConditionGuards() {
+        assertThat(sources.stream().flatMap(source -> MisleadingIndentation.in(source).stream()))
+                .as("put braces around the loop, or the formatter takes the indentation away").isEmpty();
+    }
+
+    @Test
     void aNameSaysTheJob() {
         assertThat(sources.stream().flatMap(source -> bannedNames(source).stream())).isEmpty();
     }

@@ -177,11 +177,12 @@ public record PointSelection(PointCatalog catalog, ClusterImage image) {
                     "The backup has several histories: choose one of " + String.join(", ", stored)
                             + " with --history. " + SEE_LIST);
         String history = stored.iterator().next();
-        for (HistoryFork fork : catalog.forks().branchesOf(history))
+        for (HistoryFork fork : catalog.forks().branchesOf(history)) {
             if (fork.cause() == HistoryFork.Cause.SECOND_WRITER)
-            throw new IOException(
-                    "Two clusters have written the history " + history + ", one of them only up to "
-                            + fork.parent() + ": choose with --point or --history. " + SEE_LIST);
+                throw new IOException(
+                        "Two clusters have written the history " + history + ", one of them only up to "
+                                + fork.parent() + ": choose with --point or --history. " + SEE_LIST);
+        }
         return history;
     }
 

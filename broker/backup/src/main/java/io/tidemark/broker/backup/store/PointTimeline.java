@@ -139,10 +139,11 @@ final class PointTimeline {
         if (next != null && !datedMs.containsKey(next) && (found > 0 || claimedMs.containsKey(next)))
             throw undated(next);
         long foundMs = datedMs.getOrDefault(found, Long.MIN_VALUE);
-        for (var later : claimedMs.tailMap(found, false).entrySet())
+        for (var later : claimedMs.tailMap(found, false).entrySet()) {
             if (!datedMs.containsKey(later.getKey()) && later.getValue() > foundMs
                     && later.getValue() <= wantedMs)
-            throw undated(later.getKey());
+                throw undated(later.getKey());
+        }
     }
 
     private IOException undated(long number) {

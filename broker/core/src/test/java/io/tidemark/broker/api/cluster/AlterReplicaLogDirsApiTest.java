@@ -196,9 +196,10 @@ class AlterReplicaLogDirsApiTest {
             if (!each.logDir().equals(directory.toString()))
                 continue;
             for (DescribeLogDirsTopic topic : each.topics())
-                for (DescribeLogDirsPartition partition : topic.partitions())
+                for (DescribeLogDirsPartition partition : topic.partitions()) {
                     if (topic.name().equals("t") && partition.partitionIndex() == 0)
-                    return partition;
+                        return partition;
+                }
         }
         return null;
     }

@@ -87,9 +87,10 @@ final class SharedDistribution {
 
     /** Returns the first of these members that has a partition, or has not. */
     private int first(Iterable<Integer> members, int partition, boolean hasIt) {
-        for (int member : members)
+        for (int member : members) {
             if (owned.get(member).get(partition) == hasIt)
-            return member;
+                return member;
+        }
         throw new IllegalStateException(
                 "A partition has " + sharers[partition] + " of " + loads.length + " members.");
     }

@@ -53,9 +53,10 @@ public final class SimpleAssignor {
             SortedMap<String, Sharer> members) {
         Map<Uuid, List<String>> subscribers = new TreeMap<>();
         members.forEach((memberId, member) -> {
-            for (Uuid topicId : member.topicIds())
+            for (Uuid topicId : member.topicIds()) {
                 if (partitions.topicIds().contains(topicId))
-                subscribers.computeIfAbsent(topicId, _ -> new ArrayList<>()).add(memberId);
+                    subscribers.computeIfAbsent(topicId, _ -> new ArrayList<>()).add(memberId);
+            }
         });
         Map<List<String>, Collection<Uuid>> topics = new HashMap<>();
         subscribers.forEach((topicId, all) -> topics.computeIfAbsent(all, _ -> new TreeSet<>()).add(topicId));

@@ -143,9 +143,10 @@ public final class StickyTaskAssignor {
         for (Member member : members) {
             Set<TaskId> known = new HashSet<>(member.runner.before().roles().keySet());
             known.addAll(member.runner.offsets().told().keySet());
-            for (TaskId each : known)
+            for (TaskId each : known) {
                 if (unassigned.contains(each))
-                candidates.computeIfAbsent(each, _ -> new ArrayList<>()).addAll(member.process.members);
+                    candidates.computeIfAbsent(each, _ -> new ArrayList<>()).addAll(member.process.members);
+            }
         }
         for (TaskId task : List.copyOf(unassigned)) {
             candidates.getOrDefault(task, List.of()).stream().filter(this::mayTakeActive)

@@ -74,9 +74,10 @@ final class UniformDistribution {
             for (int topic = 0; topic < topics.size(); topic++) {
                 if (!subscriber.topicIds().contains(topicIds.get(topic)))
                     continue;
-                for (int partition : subscriber.before().numbers(topicIds.get(topic)))
+                for (int partition : subscriber.before().numbers(topicIds.get(topic))) {
                     if (partition < owners[topic].length && owners[topic][partition] == NOBODY)
-                    give(topic, partition, member);
+                        give(topic, partition, member);
+                }
             }
         }
     }
@@ -154,9 +155,10 @@ final class UniformDistribution {
         NavigableMap<Integer, List<Integer>> givers = new TreeMap<>(byLoad);
         NavigableSet<Integer> takers = new TreeSet<>(byLoad);
         IntStream.of(subscribers[topic]).forEach(takers::add);
-        for (int partition = 0; partition < owners[topic].length; partition++)
+        for (int partition = 0; partition < owners[topic].length; partition++) {
             if (owners[topic][partition] != NOBODY)
-            givers.computeIfAbsent(owners[topic][partition], _ -> new ArrayList<>()).add(partition);
+                givers.computeIfAbsent(owners[topic][partition], _ -> new ArrayList<>()).add(partition);
+        }
         boolean hasMoved = false;
         while (!givers.isEmpty() && loads[givers.lastKey()] - loads[takers.first()] >= 2) {
             move(topic, givers, takers);
@@ -206,10 +208,11 @@ final class UniformDistribution {
         members.forEach(_ -> shares.add(new HashMap<>()));
         for (int topic = 0; topic < topics.size(); topic++) {
             Uuid topicId = topicIds.get(topic);
-            for (int partition = 0; partition < owners[topic].length; partition++)
+            for (int partition = 0; partition < owners[topic].length; partition++) {
                 if (owners[topic][partition] != NOBODY)
-                shares.get(owners[topic][partition]).computeIfAbsent(topicId, _ -> new ArrayList<>())
-                        .add(partition);
+                    shares.get(owners[topic][partition]).computeIfAbsent(topicId, _ -> new ArrayList<>())
+                            .add(partition);
+            }
         }
         Map<String, PartitionSet> result = new HashMap<>();
         for (int member = 0; member < memberIds.size(); member++)

@@ -15,9 +15,10 @@ public final class TextSize {
     public static long of(@Nullable String text) {
         if (text == null || text.isEmpty())
             return 0;
-        for (int i = 0; i < text.length(); i++)
+        for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > LAST_OF_ONE_BYTE)
-            return OVERHEAD_BYTES + 2L * text.length();
+                return OVERHEAD_BYTES + 2L * text.length();
+        }
         return (long) OVERHEAD_BYTES + text.length();
     }
 

@@ -91,9 +91,10 @@ final class ClassicGroup {
         generation++;
         protocol = members.selectProtocol();
         Set<String> joined = new HashSet<>();
-        for (Member member : members.all())
+        for (Member member : members.all()) {
             if (member.awaitsJoin())
-            joined.add(member.id());
+                joined.add(member.id());
+        }
         state = new ClassicGroupState.CompletingRebalance(joined, false);
     }
 

@@ -70,9 +70,10 @@ final class Descriptions {
             Map<String, ListedGroup> all = new LinkedHashMap<>();
             for (String id : committed.groupIds(GroupKind.CLASSIC))
                 all.put(id, listed(id, EMPTY, protocolType(committed.group(id))));
-            for (ListedGroup each : active)
+            for (ListedGroup each : active) {
                 if (all.containsKey(each.groupId()) || !committed.exists(each.groupId()))
-                all.put(each.groupId(), each);
+                    all.put(each.groupId(), each);
+            }
             return List.copyOf(all.values());
         };
     }

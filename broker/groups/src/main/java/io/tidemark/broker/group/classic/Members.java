@@ -214,9 +214,10 @@ final class Members {
                     break;
                 }
         String elected = null;
-        for (Map.Entry<String, Integer> vote : votes.entrySet())
+        for (Map.Entry<String, Integer> vote : votes.entrySet()) {
             if (elected == null || vote.getValue() > votes.getOrDefault(elected, 0))
-            elected = vote.getKey();
+                elected = vote.getKey();
+        }
         return elected;
     }
 }

@@ -41,9 +41,10 @@ public record Protocols(List<Protocol> all) {
 
     /** The subscription for a protocol; if the member does not support it, the one for its preferred protocol. */
     public ByteString subscription(@Nullable String name) {
-        for (Protocol protocol : all)
+        for (Protocol protocol : all) {
             if (protocol.name().equals(name))
-            return protocol.subscription();
+                return protocol.subscription();
+        }
         return all.isEmpty() ? ByteString.EMPTY : all.getFirst().subscription();
     }
 

@@ -88,9 +88,10 @@ final class ObsoleteOffsets {
     private Set<TopicPartition> obsolete(String groupId, GroupsState state) {
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         for (Map.Entry<TopicPartition, CommittedOffset> each : state.offsets(groupId)
-                .ofTopics(deleting::containsKey))
+                .ofTopics(deleting::containsKey)) {
             if (isObsolete(each.getKey(), each.getValue()))
-            partitions.add(each.getKey());
+                partitions.add(each.getKey());
+        }
         state.pendingOffsets(groupId).forEach((partition, pending) -> {
             if (isObsolete(partition, pending.getLast().offset()))
                 partitions.add(partition);

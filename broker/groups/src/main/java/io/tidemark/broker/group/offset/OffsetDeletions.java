@@ -70,14 +70,15 @@ public final class OffsetDeletions {
     private List<GroupRecord> tombstones(OffsetDeleteRequestData request, GroupsState state) {
         String groupId = request.groupId();
         List<GroupRecord> records = new ArrayList<>();
-        for (OffsetDeleteRequestTopic topic : request.topics())
+        for (OffsetDeleteRequestTopic topic : request.topics()) {
             if (!isRead(groupId, topic.name()))
-            for (OffsetDeleteRequestPartition partition : topic.partitions()) {
-                TopicPartition deleted = new TopicPartition(topic.name(), partition.partitionIndex());
-                if (state.offsets(groupId).containsKey(deleted)
-                        || state.pendingOffsets(groupId).containsKey(deleted))
-                    records.add(new GroupRecord.OffsetDeleted(groupId, deleted));
-            }
+                for (OffsetDeleteRequestPartition partition : topic.partitions()) {
+                    TopicPartition deleted = new TopicPartition(topic.name(), partition.partitionIndex());
+                    if (state.offsets(groupId).containsKey(deleted)
+                            || state.pendingOffsets(groupId).containsKey(deleted))
+                        records.add(new GroupRecord.OffsetDeleted(groupId, deleted));
+                }
+        }
         return records;
     }
 

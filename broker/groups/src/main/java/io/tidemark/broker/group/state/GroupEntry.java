@@ -123,9 +123,10 @@ record GroupEntry(@Nullable StoredGroup group, StoredConsumerGroup consumers, St
     }
 
     private static int indexOf(long producerId, PVector<PendingOffset> offsets) {
-        for (int i = 0; i < offsets.size(); i++)
+        for (int i = 0; i < offsets.size(); i++) {
             if (offsets.get(i).producerId() == producerId)
-            return i;
+                return i;
+        }
         return -1;
     }
 }

@@ -129,10 +129,11 @@ final class SourceSettings {
                     + ". For Kerberos leave it out, and add a section KafkaClient to the brokers' JAAS file");
         if (mechanism().equals(Optional.of(SaslMechanism.GSSAPI)))
             throw refusal(SaslConfigs.SASL_MECHANISM, "is missing or GSSAPI: name the mechanism of " + JAAS);
-        for (String option : entry.getOptions().keySet())
+        for (String option : entry.getOptions().keySet()) {
             if (!OPTION.matcher(option).matches())
-            throw refusal(JAAS,
-                    "has the option " + Printable.of(option) + ", which is not allowed: remove it");
+                throw refusal(JAAS,
+                        "has the option " + Printable.of(option) + ", which is not allowed: remove it");
+        }
     }
 
     private static InvalidConfigurationException refusal(String key, String problem) {

@@ -40,11 +40,12 @@ record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePart
         Map<TopicIdPartition, OffsetFetchResponsePartition> offsets = new LinkedHashMap<>();
         for (OffsetFetchResponseTopic topic : response.topics()) {
             TopicImage copy = copies.get(topic.name());
-            for (OffsetFetchResponsePartition each : topic.partitions())
+            for (OffsetFetchResponsePartition each : topic.partitions()) {
                 if (copy != null && each.partitionIndex() >= 0
                         && each.partitionIndex() < copy.partitions().size()
                         && (each.committedOffset() >= 0 || each.errorCode() != Errors.NONE.code()))
-                offsets.put(new TopicIdPartition(copy.id(), each.partitionIndex(), copy.name()), each);
+                    offsets.put(new TopicIdPartition(copy.id(), each.partitionIndex(), copy.name()), each);
+            }
         }
         return new CopiedOffsets(group, offsets);
     }

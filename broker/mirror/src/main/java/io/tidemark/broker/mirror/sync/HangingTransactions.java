@@ -66,10 +66,11 @@ record HangingTransactions(SourceAdmin source, SyncFindings findings, long wallM
     private List<OpenAtSource> open(List<MetadataResponseTopic> topics, Predicate<TopicPartition> isWanted) {
         Map<Integer, Map<String, List<Integer>>> led = new TreeMap<>();
         for (MetadataResponseTopic topic : topics)
-            for (MetadataResponsePartition each : topic.partitions())
+            for (MetadataResponsePartition each : topic.partitions()) {
                 if (isWanted.test(new TopicPartition(topic.name(), each.partitionIndex())))
-                led.computeIfAbsent(each.leaderId(), _ -> new TreeMap<>())
-                        .computeIfAbsent(topic.name(), _ -> new ArrayList<>()).add(each.partitionIndex());
+                    led.computeIfAbsent(each.leaderId(), _ -> new TreeMap<>())
+                            .computeIfAbsent(topic.name(), _ -> new ArrayList<>()).add(each.partitionIndex());
+            }
         List<OpenAtSource> open = new ArrayList<>();
         led.forEach((leader, ofLeader) -> {
             DescribeProducersRequestData request = new DescribeProducersRequestData();

@@ -143,9 +143,10 @@ final class SourceAdmin implements AutoCloseable {
         advertised.clear();
         metadata.brokers().forEach(
                 each -> advertised.put(each.nodeId(), new Node(each.nodeId(), each.host(), each.port())));
-        for (Node each : pipelines.keySet())
+        for (Node each : pipelines.keySet()) {
             if (!each.equals(contact) && !each.equals(advertised.get(each.id())))
-            disconnect(each);
+                disconnect(each);
+        }
         if (advertised.isEmpty())
             throw new SyncFailure("The source has no active broker.");
         return metadata;

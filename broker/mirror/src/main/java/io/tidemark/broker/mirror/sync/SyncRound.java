@@ -193,10 +193,11 @@ final class SyncRound {
         if (topics.isEmpty())
             findings.note("topic", "",
                     "No topic matches, among those that the mirror may describe at the source. The pattern is a regular expression, as in 'orders|billing.*'.");
-        for (MetadataResponseTopic each : topics)
+        for (MetadataResponseTopic each : topics) {
             if (isDenied(each.topicAuthorizedOperations(), AclOperation.READ))
-            findings.block("topic", each.name(),
-                    "The mirror may not read it. " + SyncFailure.grant("Read", "--topic " + each.name()));
+                findings.block("topic", each.name(),
+                        "The mirror may not read it. " + SyncFailure.grant("Read", "--topic " + each.name()));
+        }
     }
 
     private static boolean isDenied(int operations, AclOperation operation) {

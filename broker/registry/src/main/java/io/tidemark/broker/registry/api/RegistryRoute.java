@@ -55,9 +55,10 @@ record RegistryRoute(String method, List<String> pattern, Handler handler) {
     boolean matches(List<String> path) {
         if (path.size() != pattern.size())
             return false;
-        for (int i = 0; i < path.size(); i++)
+        for (int i = 0; i < path.size(); i++) {
             if (!pattern.get(i).startsWith("{") && !pattern.get(i).equals(path.get(i)))
-            return false;
+                return false;
+        }
         return true;
     }
 

@@ -102,9 +102,10 @@ public final class RegisterSchema implements RegistryChange<SubjectVersion> {
             throw RegistryError.NOT_PERMITTED
                     .exception(
                             "The " + subject.describe() + " is in IMPORT mode, so a new schema needs an id.");
-        for (VersionReference each : schema.content().references())
+        for (VersionReference each : schema.content().references()) {
             if (image.versions().require(each.target(subject.context()), true).isDeleted())
-            throw new InvalidSchemaException("The reference '" + each.name() + "' is to a deleted version.");
+                throw new InvalidSchemaException("The reference '" + each.name() + "' is to a deleted version.");
+        }
         new DefectCheck(image, schemas).requireNoNewDefect(schema);
         List<String> reasons = compatibility.asNextVersion(image, schema);
         if (!reasons.isEmpty())

@@ -72,9 +72,10 @@ final class ReferenceResolver {
             throw new InvalidSchemaException(
                     "A schema may have at most %d references, in chains of at most %d."
                             .formatted(SchemaLimits.MAX_REFERENCES, SchemaLimits.MAX_DEPTH));
-        for (VersionReference each : content.references())
+        for (VersionReference each : content.references()) {
             if (!texts.containsKey(each.name()))
-            add(each.name(), Objects.requireNonNull(targets.get(each.name())));
+                add(each.name(), Objects.requireNonNull(targets.get(each.name())));
+        }
     }
 
     private void add(String name, VersionKey key) {

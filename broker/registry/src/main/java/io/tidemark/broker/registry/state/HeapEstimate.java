@@ -35,9 +35,10 @@ final class HeapEstimate {
     private static long of(@Nullable String text) {
         if (text == null)
             return 0;
-        for (int i = 0; i < text.length(); i++)
+        for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > LAST_LATIN_1)
-            return STRING_BYTES + 2L * text.length();
+                return STRING_BYTES + 2L * text.length();
+        }
         return STRING_BYTES + (long) text.length();
     }
 }

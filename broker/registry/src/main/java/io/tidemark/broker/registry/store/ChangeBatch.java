@@ -39,9 +39,10 @@ final class ChangeBatch {
         this.context = context;
         this.base = base;
         image = base.image();
-        for (Pending<?> each : changes)
+        for (Pending<?> each : changes) {
             if (!add(each))
-            break;
+                break;
+        }
     }
 
     private <T> boolean add(Pending<T> pending) {

@@ -52,9 +52,10 @@ public enum TransactionState {
 
     /** The state with the name that Kafka's tools show; null if there is none. */
     public static @Nullable TransactionState named(String text) {
-        for (TransactionState each : values())
+        for (TransactionState each : values()) {
             if (each.text.equals(text))
-            return each;
+                return each;
+        }
         return null;
     }
 

@@ -35,9 +35,10 @@ final class ClientErrors {
      * in some cases.
      */
     static @Nullable AuthorizationException refusal(Throwable failure) {
-        for (Throwable each = failure; each instanceof KafkaException; each = each.getCause())
+        for (Throwable each = failure; each instanceof KafkaException; each = each.getCause()) {
             if (each instanceof AuthorizationException refused)
-            return refused;
+                return refused;
+        }
         return null;
     }
 

@@ -137,9 +137,10 @@ public final class EventFormatter {
     private static int partitionsIn(List<MetadataRecord> records, int index) {
         UuidValue topic = records.get(index).getTopicCreated().getTopicId();
         int count = 0;
-        for (MetadataRecord each : records.subList(index + 1, records.size()))
+        for (MetadataRecord each : records.subList(index + 1, records.size())) {
             if (each.hasPartitionCreated() && each.getPartitionCreated().getTopicId().equals(topic))
-            count++;
+                count++;
+        }
         return count;
     }
 
@@ -208,9 +209,10 @@ public final class EventFormatter {
     }
 
     private static boolean hasUnknownFields(MetadataRecord record) {
-        for (Object event : record.getAllFields().values())
+        for (Object event : record.getAllFields().values()) {
             if (event instanceof Message message && !message.getUnknownFields().asMap().isEmpty())
-            return true;
+                return true;
+        }
         return false;
     }
 }

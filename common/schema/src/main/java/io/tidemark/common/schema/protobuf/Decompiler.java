@@ -89,9 +89,10 @@ final class Decompiler {
 
     private MessageElement message(DescriptorProto message) {
         Map<String, DescriptorProto> nested = new LinkedHashMap<>();
-        for (DescriptorProto type : message.getNestedTypeList())
+        for (DescriptorProto type : message.getNestedTypeList()) {
             if (nested.put(type.getName(), type) != null)
-            throw new InvalidSchemaException("The message " + type.getName() + " is declared twice");
+                throw new InvalidSchemaException("The message " + type.getName() + " is declared twice");
+        }
         List<FieldDescriptorProto> plain = message.getFieldList().stream().filter(field -> !inOneof(field))
                 .toList();
         List<GroupElement> groups = takeGroups(plain, nested);

@@ -88,9 +88,10 @@ final class MessageIndexes {
         if (name == null)
             return messages.getFirst();
         for (String fullName : List.of(name, file.getPackage() + "." + name))
-            for (Descriptor message : messages)
+            for (Descriptor message : messages) {
                 if (message.getFullName().equals(fullName))
-                return message;
+                    return message;
+            }
         throw new InvalidPayloadException("The schema has no message '" + name + "'; its first one is '"
                 + messages.getFirst().getFullName() + "'");
     }

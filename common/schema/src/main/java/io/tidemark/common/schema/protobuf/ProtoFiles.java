@@ -35,9 +35,10 @@ final class ProtoFiles {
         List<T> found = new ArrayList<>(roots);
         Set<T> seen = new HashSet<>(roots);
         for (int i = 0; i < found.size(); i++)
-            for (T next : successors.apply(found.get(i)))
+            for (T next : successors.apply(found.get(i))) {
                 if (seen.add(next))
-                found.add(next);
+                    found.add(next);
+            }
         return found;
     }
 }

@@ -71,9 +71,10 @@ final class ProtobufComparison {
 
     private static Map<String, Descriptor> messages(FileDescriptor file) {
         Map<String, Descriptor> byName = new LinkedHashMap<>();
-        for (Descriptor message : ProtoFiles.messages(ProtoFiles.withPublicImports(List.of(file))))
+        for (Descriptor message : ProtoFiles.messages(ProtoFiles.withPublicImports(List.of(file)))) {
             if (!ProtoFiles.isMapEntry(message))
-            byName.putIfAbsent(message.getFullName(), message);
+                byName.putIfAbsent(message.getFullName(), message);
+        }
         return byName;
     }
 

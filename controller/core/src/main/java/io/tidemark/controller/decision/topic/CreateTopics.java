@@ -64,12 +64,13 @@ public final class CreateTopics implements Decision<CreateTopicsRequestData, Cre
                 .setNumPartitions(created.partitions())
                 .setReplicationFactor((short) created.replicationFactor());
         TopicConfig config = creation.configs().with(created.configs());
-        for (ConfigKey<?> key : TopicKeys.all())
+        for (ConfigKey<?> key : TopicKeys.all()) {
             if (config.lists(key))
-            result.configs().add(new CreatableTopicConfigs()
-                    .setName(key.name())
-                    .setValue(value(config, key, created.replicationFactor()))
-                    .setConfigSource(config.source(key).wireId()));
+                result.configs().add(new CreatableTopicConfigs()
+                        .setName(key.name())
+                        .setValue(value(config, key, created.replicationFactor()))
+                        .setConfigSource(config.source(key).wireId()));
+        }
         return result;
     }
 

@@ -46,9 +46,10 @@ public final class FullPageCache implements AutoCloseable {
     }
 
     private static long freeKb() throws IOException {
-        for (String line : Files.readAllLines(Path.of("/proc/meminfo")))
+        for (String line : Files.readAllLines(Path.of("/proc/meminfo"))) {
             if (line.startsWith("MemFree:"))
-            return Long.parseLong(line.replaceAll("[^0-9]", ""));
+                return Long.parseLong(line.replaceAll("[^0-9]", ""));
+        }
         throw new IOException("the system does not say how much memory is free");
     }
 

@@ -54,11 +54,12 @@ public final class MembersLoad implements StateLoad {
                     .mapToObj(MembersLoad::join).toList();
             List<ConsumerGroupHeartbeatResponseData> responses = HEARTBEATS.send(node, joins,
                     Errors.GROUP_MAX_SIZE_REACHED);
-            for (int i = 0; i < responses.size(); i++)
+            for (int i = 0; i < responses.size(); i++) {
                 if (HEARTBEATS.error(responses.get(i)) == Errors.NONE
                         && accepted++ % PipelinedGroupCalls.SAMPLE_INTERVAL == 0)
-                sample.add(
-                        joins.get(i).setMemberEpoch(responses.get(i).memberEpoch()).setTopicPartitions(null));
+                    sample.add(
+                            joins.get(i).setMemberEpoch(responses.get(i).memberEpoch()).setTopicPartitions(null));
+            }
         }
         return new Added(accepted, groups - accepted);
     }

@@ -73,10 +73,11 @@ public final class OffsetsLoad implements StateLoad {
                     IntStream.range(first, Math.min(groups, first + PipelinedGroupCalls.IN_FLIGHT))
                             .mapToObj(this::commit).toList(),
                     Errors.INVALID_COMMIT_OFFSET_SIZE);
-            for (int i = 0; i < responses.size(); i++)
+            for (int i = 0; i < responses.size(); i++) {
                 if (COMMITS.error(responses.get(i)) == Errors.NONE
                         && accepted++ % PipelinedGroupCalls.SAMPLE_INTERVAL == 0)
-                sample.add(first + i);
+                    sample.add(first + i);
+            }
         }
         return new Added(accepted * partitions, (groups - accepted) * partitions);
     }

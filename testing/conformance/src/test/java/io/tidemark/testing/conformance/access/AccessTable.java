@@ -49,9 +49,10 @@ final class AccessTable {
         String answer = line.substring(end + NAMES_END.length());
         List<String> names = List.of(line.substring(0, end).split(" "));
         // The line of the others is the last one.
-        for (String each : names.equals(List.of(OTHERS)) ? TestPrincipals.ALL.keySet() : names)
+        for (String each : names.equals(List.of(OTHERS)) ? TestPrincipals.ALL.keySet() : names) {
             if (!of(request).containsKey(each))
-            add(request, each, answer);
+                add(request, each, answer);
+        }
     }
 
     @Override

@@ -113,9 +113,10 @@ final class AccessTableRun implements AutoCloseable {
     }
 
     private static void await(String what, Attempt attempt) throws Exception {
-        for (int i = 0; !attempt.succeeds(); i++)
+        for (int i = 0; !attempt.succeeds(); i++) {
             if (i == ATTEMPTS || NEVER.await(PAUSE_MS, TimeUnit.MILLISECONDS))
-            throw new AssertionError("Timed out waiting until " + what);
+                throw new AssertionError("Timed out waiting until " + what);
+        }
     }
 
     private void createTopics(List<String> names) throws Exception {

@@ -67,10 +67,11 @@ final class ConfigAccess {
 
     private static AlterConfigsRequestData alter() {
         AlterConfigsRequestData request = new AlterConfigsRequestData().setValidateOnly(true);
-        for (ConfigResource each : resources())
+        for (ConfigResource each : resources()) {
             if (each.type() != ConfigResource.Type.BROKER_LOGGER)
-            request.resources().add(new AlterConfigsRequestData.AlterConfigsResource()
-                    .setResourceType(each.type().id()).setResourceName(each.name()));
+                request.resources().add(new AlterConfigsRequestData.AlterConfigsResource()
+                        .setResourceType(each.type().id()).setResourceName(each.name()));
+        }
         return request;
     }
 

@@ -97,9 +97,10 @@ final class VisibleAnswer {
 
     private static String operations(int bits) {
         List<String> operations = new ArrayList<>();
-        for (AclOperation each : AclOperation.values())
+        for (AclOperation each : AclOperation.values()) {
             if ((bits & 1 << each.code()) != 0)
-            operations.add(AclNames.of(each));
+                operations.add(AclNames.of(each));
+        }
         return String.join(" ", operations);
     }
 }

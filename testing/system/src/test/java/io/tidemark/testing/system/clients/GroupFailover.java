@@ -159,9 +159,10 @@ final class GroupFailover {
             member.read().forEach(each -> read.add(each.partition() + "@" + each.offset()));
         List<String> skipped = new ArrayList<>();
         written.forEach((partition, end) -> {
-            for (long offset = 0; offset < end; offset++)
+            for (long offset = 0; offset < end; offset++) {
                 if (!read.contains(partition + "@" + offset))
-                skipped.add(partition + "@" + offset);
+                    skipped.add(partition + "@" + offset);
+            }
         });
         return skipped;
     }

@@ -115,9 +115,10 @@ class ContainersIT {
         List<Integer> before = producer.acknowledgedNumbers().stream().map(each -> each.size()).toList();
         ComposedCluster.await("each partition takes records", () -> {
             List<List<Long>> now = producer.acknowledgedNumbers();
-            for (int i = 0; i < PARTITIONS; i++)
+            for (int i = 0; i < PARTITIONS; i++) {
                 if (now.get(i).size() < before.get(i) + more)
-                return false;
+                    return false;
+            }
             return true;
         });
     }

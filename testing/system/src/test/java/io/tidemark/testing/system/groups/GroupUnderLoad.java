@@ -96,9 +96,10 @@ final class GroupUnderLoad implements AutoCloseable {
     private void await(String what, BooleanSupplier condition) throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (!condition.getAsBoolean()) {
-            for (Future<?> each : running)
+            for (Future<?> each : running) {
                 if (each.isDone())
-                each.get();
+                    each.get();
+            }
             if (failure != null)
                 throw failure;
             if (System.nanoTime() > end)

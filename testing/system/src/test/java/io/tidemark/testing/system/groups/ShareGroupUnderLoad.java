@@ -135,9 +135,10 @@ final class ShareGroupUnderLoad implements AutoCloseable {
     }
 
     private void check() throws Exception {
-        for (Future<?> each : running)
+        for (Future<?> each : running) {
             if (each.isDone())
-            each.get();
+                each.get();
+        }
         if (failure != null)
             throw failure;
     }

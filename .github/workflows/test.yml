@@ -20,17 +20,14 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          fetch-depth: 0
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
-      - name: Allow the user namespaces that Chromium's sandbox needs
-        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: scripts/test
-      # The tests that need root are skipped, as .ci/allowed-skips.txt permits.
-      - if: ${{ !cancelled() }}
-        run: scripts/test --remainder
+      - name: Run all tests, as root, which networks and loop devices need
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -95,7 +95,8 @@ public final class ListenerKeys {
             .doc("The largest request that is read; a connection that announces a larger one is closed.");
     public static final ConfigKey<Long> QUEUED_MAX_REQUEST_BYTES = TABLE
             .key("queued.max.request.bytes", ValueType.longs(Unit.BYTES))
-            .derived("134217728 (128MiB), or `socket.request.max.bytes` if that is more",
+            .derived("128MiB or `socket.request.max.bytes`, whichever is more, but between a quarter and half"
+                    + " of the direct memory",
                     values -> Math.max(128L << 20, values.get(SOCKET_REQUEST_MAX_BYTES)))
             .changedFrom("-1 (no bound)",
                     "Clients must not exhaust a node's memory: requests wait in their sockets once this much"
@@ -104,8 +105,7 @@ public final class ListenerKeys {
             .doc("The memory for requests that are arriving or whose records are not written yet, over "
                     + "all connections. A request that does not fit waits in its socket. Half is for Produce "
                     + "requests above 128 KiB, an eighth for smaller ones, an eighth for other requests, and "
-                    + "a quarter for any request above 2 MiB. 0 and -1 mean no bound. Unless it is set, it is "
-                    + "at least a quarter and at most half of the direct memory.");
+                    + "a quarter for any request above 2 MiB. 0 and -1 mean no bound.");
     public static final ConfigKey<Integer> SOCKET_SEND_BUFFER_BYTES = TABLE
             .bytes("socket.send.buffer.bytes", 102_400)
             .matching("-1 (the system's choice) or a number of bytes (plain, or such as 64KiB) of at "

@@ -59,7 +59,7 @@ public interface Shard extends Executor {
     final class ShardClosedException extends RejectedExecutionException {
         private static final long serialVersionUID = 1;
 
-        ShardClosedException(Shard shard, Throwable cause) {
+        public ShardClosedException(Shard shard, Throwable cause) {
             super(shard + " is closed", cause);
         }
     }

@@ -35,10 +35,6 @@ public final class PendingOpenings {
         return partitions.isEmpty() ? 0 : Math.max(0, clock.monotonicMs() - progressMs);
     }
 
-    public boolean contains(TopicPartition partition) {
-        return partitions.contains(partition);
-    }
-
     public Stream<TopicPartition> partitions() {
         return partitions.stream();
     }

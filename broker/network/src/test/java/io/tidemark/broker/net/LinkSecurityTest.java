@@ -62,7 +62,8 @@ class LinkSecurityTest {
                 new ConnectionSecurity(NodeTls.load(config),
                         NodeAuthentication.load(config, () -> ClusterImage.EMPTY.access(),
                                 SystemClock.INSTANCE),
-                        Runnable::run, new RefusalLog(shards.shard(0), SystemClock.INSTANCE)), new PeerNetwork(SystemClock.INSTANCE));
+                        Runnable::run, new RefusalLog(shards.shard(0), SystemClock.INSTANCE)),
+                new PeerNetwork(SystemClock.INSTANCE));
     }
 
     /** Connects to another broker; the future has the first response, or fails with the reason. */

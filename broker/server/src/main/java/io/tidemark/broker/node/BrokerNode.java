@@ -198,7 +198,8 @@ final class BrokerNode {
                 new NodeContext(config, environment, shards, placement, shard(), opened, io, lookups, images,
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started::forward),
                                 () -> images.settings().broker(), this::validate, io),
-                        tls, security.authentication(), LinkSecurity.of(config.listeners(), security, environment.peers()),
+                        tls, security.authentication(),
+                        LinkSecurity.of(config.listeners(), security, environment.peers()),
                         budgets, plugins, controllerStart),
                 new MirrorForwarding(shard(), started::forward, images), network, () -> isStopping,
                 slowDisks());

@@ -251,7 +251,8 @@ class ConsoleDelegationTest {
         String clusterId = admin.describeCluster().clusterId().get();
         return new UserClients(new LinkEnvironment(config, this::settings, () -> clusterId,
                 () -> Stream.of(new org.apache.kafka.common.Node(1, "127.0.0.1", port)),
-                Runnable::run, LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SystemClock.INSTANCE, faults), MAX_RESPONSE_BYTES);
+                Runnable::run, LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SystemClock.INSTANCE,
+                faults), MAX_RESPONSE_BYTES);
     }
 
     private DynamicBrokerConfig settings() {

@@ -113,7 +113,8 @@ final class ObstructedBroker implements AutoCloseable {
                         io,
                         images,
                         new ForwardingToController(shards.shard(0), (_, _, done) -> done.accept(failure())),
-                        tls, security.authentication(), LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), budgets, BrokerPlugins.NONE,
+                        tls, security.authentication(),
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), budgets, BrokerPlugins.NONE,
                         Optional::empty),
                 (_, _, _) -> {}, network, () -> false, new BrokerService() {});
         router = services.router();

@@ -53,7 +53,8 @@ final class UnstartedServices {
                             throw new AssertionError(key + " was forwarded");
                         }, BrokerTls.load(config, null),
                         security.authentication(),
-                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), MemoryBudgets.unlimited(), BrokerPlugins.NONE, Optional::empty),
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), MemoryBudgets.unlimited(),
+                        BrokerPlugins.NONE, Optional::empty),
                 (_, _, _) -> {},
                 new ClientNetwork(config, new ConnectionHosts(shards), environment.clock(), security,
                         MemoryBudgets.unlimited().of(StateKind.CONNECTIONS)),

@@ -122,7 +122,8 @@ final class ControllerAdmission {
                 number -> BootstrapSearch.address(servers, number), RpcControllerCalls.CONNECT_TIMEOUT_MS);
         CompletableFuture<List<Voter>> findVoters = BootstrapSearch
                 .ofController(shard,
-                        new AdaptiveTimeouts(calls, clock, transport.peers().roundTrips()::congestionMs), servers,
+                        new AdaptiveTimeouts(calls, clock, transport.peers().roundTrips()::congestionMs),
+                        servers,
                         transport.handshake()::hello, identity.nodeId(),
                         rejectionTimeoutMs)
                 .begin();

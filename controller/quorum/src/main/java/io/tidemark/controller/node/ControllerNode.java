@@ -210,7 +210,8 @@ public final class ControllerNode implements AutoCloseable {
         metrics.add(watched);
     }
 
-    private RpcTransport transport(NodeConfig config, Environment env, Handshake handshake) throws IOException {
+    private RpcTransport transport(NodeConfig config, Environment env, Handshake handshake)
+            throws IOException {
         return new RpcTransport(shard().eventLoop(), workers, lookups, env.peers(), RpcCallServer.TYPES,
                 ConfiguredTls.of(config), logins, handshake, counters, TlsTransition.of(config));
     }

@@ -102,12 +102,13 @@ final class PeerConnection {
                         initPipeline(channel);
                     }
                 });
-        transport.peers().roundTrips().connect(bootstrap, address, timeoutMs).addListener((ChannelFuture result) -> {
-            if (!result.isSuccess())
-                connected.tryFailure(result.cause());
-            else if (transport.clientTls() == null)
-                sendHello(result.channel());
-        });
+        transport.peers().roundTrips().connect(bootstrap, address, timeoutMs)
+                .addListener((ChannelFuture result) -> {
+                    if (!result.isSuccess())
+                        connected.tryFailure(result.cause());
+                    else if (transport.clientTls() == null)
+                        sendHello(result.channel());
+                });
     }
 
     private void initPipeline(Channel channel) {

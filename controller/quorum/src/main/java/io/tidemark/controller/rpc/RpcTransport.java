@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param transition how strictly TLS is required, if there is any
  */
 public record RpcTransport(EventLoop eventLoop, Executor workers, Executor lookups, PeerNetwork peers,
-        MessageTypes types, @Nullable ListenerTls tls, PeerLogins logins, Handshake handshake, RpcCounters counters,
+        MessageTypes types, @Nullable ListenerTls tls, PeerLogins logins, Handshake handshake,
+        RpcCounters counters,
         TlsTransition transition) {
     /** The maximum length of a frame: the largest raft entry, and room for JRaft's other fields. */
     static final int MAX_FRAME_BYTES = 10 << 20;
@@ -63,7 +64,8 @@ public record RpcTransport(EventLoop eventLoop, Executor workers, Executor looku
 
     /** Returns the same resources, for connections that begin with another handshake. */
     public RpcTransport with(Handshake other) {
-        return new RpcTransport(eventLoop, workers, lookups, peers, types, tls, logins, other, counters, transition);
+        return new RpcTransport(eventLoop, workers, lookups, peers, types, tls, logins, other, counters,
+                transition);
     }
 
     /** The TLS of the connections that this node opens; null for plaintext. */

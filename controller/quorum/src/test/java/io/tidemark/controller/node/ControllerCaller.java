@@ -56,7 +56,8 @@ final class ControllerCaller {
             }
         };
         calls = new RpcControllerCalls(shards.shard(0),
-                new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, null,
+                new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+                        new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, null,
                         PeerLogins.NONE, handshake, new RpcCounters(), TlsTransition.REQUIRED),
                 this::address, 1_000);
     }

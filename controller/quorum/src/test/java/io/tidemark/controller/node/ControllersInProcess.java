@@ -135,7 +135,8 @@ final class ControllersInProcess {
                 return ControllerNode.start(config,
                         new ControllerNode.Environment(new BallastDisk(OsDisk.INSTANCE),
                                 SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, stop,
-                                new PeerNetwork(SystemClock.INSTANCE), new Allowance(SystemClock.INSTANCE, () -> 0), ByteString::empty));
+                                new PeerNetwork(SystemClock.INSTANCE),
+                                new Allowance(SystemClock.INSTANCE, () -> 0), ByteString::empty));
             } catch (Exception e) {
                 throw new CompletionException(e);
             }

@@ -57,7 +57,8 @@ final class RaftMember implements AutoCloseable {
     RaftMember(Path directory, Voter self, List<Voter> voters, RaftSettings.Elections elections,
             long bytesBetweenSnapshots, Disk disk, int bindPort) throws IOException, RaftRefused {
         RaftRuntime.prepare();
-        RpcTransport transport = new RpcTransport(shards.shard(1).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
+        RpcTransport transport = new RpcTransport(shards.shard(1).eventLoop(), workers, workers,
+                new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(self.nodeId()),
                 new RpcCounters(), TlsTransition.REQUIRED);
         port = new RaftRpcServer(new InetSocketAddress(self.host(), bindPort), transport, snapshots);

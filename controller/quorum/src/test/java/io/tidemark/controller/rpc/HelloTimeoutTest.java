@@ -34,7 +34,8 @@ class HelloTimeoutTest {
     @BeforeEach
     void connect() {
         LOG.setLevel(Level.OFF);
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+                new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
                 TlsTransition.REQUIRED);
         RaftRpcServer server = new RaftRpcServer(InetSocketAddress.createUnresolved("nowhere", 0), transport,

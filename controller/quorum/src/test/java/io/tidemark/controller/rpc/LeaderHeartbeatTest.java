@@ -25,7 +25,8 @@ class LeaderHeartbeatTest {
     private final BoundedPool workers = new BoundedPool("worker", 1, 100, faults);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final AtomicInteger heard = new AtomicInteger();
-    private final RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
+    private final RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+            new PeerNetwork(SystemClock.INSTANCE),
             MessageTypes.RAFT, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), new RpcCounters(),
             TlsTransition.REQUIRED);
     private final RaftRpcServer server = new RaftRpcServer(InetSocketAddress.createUnresolved("nowhere", 0),

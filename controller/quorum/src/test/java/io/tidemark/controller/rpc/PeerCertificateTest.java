@@ -51,7 +51,8 @@ class PeerCertificateTest {
     private volatile ClusterImage image = ClusterImage.EMPTY.replay(Events.clusterFormed("cluster"));
 
     private RpcTransport transport(int shard, ListenerTls tls) {
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, tls,
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers,
+                new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, tls,
                 PeerLogins.NONE, new Caller(), counters, TlsTransition.REQUIRED);
     }
 

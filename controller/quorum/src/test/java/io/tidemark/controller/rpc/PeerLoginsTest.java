@@ -55,7 +55,8 @@ class PeerLoginsTest {
     /** Connects to a controller that requires logins, and sends a hello. */
     private void connect(HelloRequest hello) throws IOException {
         LOG.setLevel(Level.OFF);
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+                new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null,
                 PeerLogins.of(config("SASL_PLAINTEXT", "secret"), NodeConfig.Role.CONTROLLER),
                 AcceptAllCallServer.handshakeOf(0), counters, TlsTransition.REQUIRED);

@@ -51,7 +51,8 @@ final class QuorumNode {
     private final RaftGroupService service;
 
     QuorumNode(Path directory, String self, String peers, @Nullable ListenerTls tls) throws IOException {
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+                new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, tls, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
                 TlsTransition.REQUIRED);
         RaftNodeOptions options = new RaftNodeOptions(transport, VoterRoutes.BY_NAME, AppendObserver.NONE,

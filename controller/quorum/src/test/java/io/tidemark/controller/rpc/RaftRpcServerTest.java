@@ -42,7 +42,8 @@ class RaftRpcServerTest {
 
     private RaftRpcServer start(@Nullable ListenerTls tls) {
         RaftRpcServer started = new RaftRpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new RpcTransport(shards.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE), MessageTypes.RAFT, tls,
+                new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+                        new PeerNetwork(SystemClock.INSTANCE), MessageTypes.RAFT, tls,
                         PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
                         TlsTransition.REQUIRED),
                 workers);

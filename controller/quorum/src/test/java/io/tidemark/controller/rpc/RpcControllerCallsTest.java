@@ -94,7 +94,8 @@ class RpcControllerCallsTest {
     }
 
     private RpcTransport transport(int shard) {
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, task -> lookups.execute(task), new PeerNetwork(SystemClock.INSTANCE),
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, task -> lookups.execute(task),
+                new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null,
                 PeerLogins.NONE, new Handshake() {
                     @Override

@@ -41,7 +41,8 @@ class TcpPortProbeTest {
     }
 
     private ProbeResult probe(String host, int port, Executor lookingUp) throws Exception {
-        PortProbe probe = new TcpPortProbe(new RpcTransport(shard.eventLoop(), lookingUp, lookingUp, new PeerNetwork(SystemClock.INSTANCE),
+        PortProbe probe = new TcpPortProbe(new RpcTransport(shard.eventLoop(), lookingUp, lookingUp,
+                new PeerNetwork(SystemClock.INSTANCE),
                 MessageTypes.RAFT, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0),
                 new RpcCounters(), TlsTransition.REQUIRED), shard);
         CompletableFuture<ProbeResult> answer = new CompletableFuture<>();

@@ -41,7 +41,8 @@ class TlsTransitionTest {
     private RpcTransport transport(int shard, String step) throws Exception {
         @Nullable
         ListenerTls tls = step.equals("NONE") ? null : certificates.node("node-" + shard);
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, tls,
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers,
+                new PeerNetwork(SystemClock.INSTANCE), RpcCallServer.TYPES, tls,
                 PeerLogins.NONE, AcceptAllCallServer.handshakeOf(CONTROLLER), new RpcCounters(),
                 tls == null ? TlsTransition.REQUIRED : TlsTransition.valueOf(step));
     }

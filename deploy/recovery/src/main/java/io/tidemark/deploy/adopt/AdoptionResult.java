@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param adoptionId null until the reports of all nodes are known
  * @param outcome what has changed and what comes next, for the operator
  */
-public record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffset, List<Integer> voters,
+public record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffset,
+        List<Integer> voters,
         List<Integer> brokers, int topics, int partitions, int acls, int scramCredentials,
         int delegationTokens,
         int quotas, @Nullable String adoptionId, String outcome, List<String> warnings) {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param writtenAt when that was last written, in ISO 8601
  * @param outcome what has changed and what comes next, for the operator
  */
-public record RecoveryResult(String clusterId, long recoveryId, int sourceNode, String source, String writtenAt,
+public record RecoveryResult(String clusterId, long recoveryId, int sourceNode, String source,
+        String writtenAt,
         List<ReportedNode> nodes, List<Integer> voters, int topics, int partitions,
         List<LogDifference> differences,
         StaleSettings mayBeOutOfDate, List<String> warnings, String outcome) {

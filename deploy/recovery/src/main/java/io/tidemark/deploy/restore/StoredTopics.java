@@ -34,7 +34,8 @@ public final class StoredTopics {
     private @Nullable Set<String> keptIds;
 
     /** @param problems gets a sentence for each object that cannot be used */
-    public StoredTopics(ClusterClient cluster, Catalog catalog, Consumer<String> problems) throws IOException {
+    public StoredTopics(ClusterClient cluster, Catalog catalog, Consumer<String> problems)
+            throws IOException {
         this.cluster = cluster;
         this.catalog = catalog;
         this.topics = catalog.topics(damage -> problems.accept("Left out: " + damage.getMessage()));

@@ -21,12 +21,14 @@ import org.apache.kafka.clients.admin.NewTopic;
  * @param leaderEpoch the greatest leader epoch that the store knows of
  * @param isInCluster whether an earlier attempt has created it already
  */
-public record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch, boolean isInCluster) {
+public record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch,
+        boolean isInCluster) {
     /** The records of a partition. */
     public record Extent(long startOffset, long endOffset, long bytes) {}
 
     /** Reads the manifests of a topic's partitions. */
-    public static TopicRestore read(ObjectStore store, CatalogTopic topic, boolean isInCluster) throws IOException {
+    public static TopicRestore read(ObjectStore store, CatalogTopic topic, boolean isInCluster)
+            throws IOException {
         List<Extent> partitions = new ArrayList<>();
         int leaderEpoch = topic.leaderEpoch();
         for (int i = 0; i < topic.partitions(); i++) {

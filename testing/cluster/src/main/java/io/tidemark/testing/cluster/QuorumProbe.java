@@ -42,7 +42,8 @@ public final class QuorumProbe implements AutoCloseable {
         HaltingFaultHandler faults = new HaltingFaultHandler();
         loop = ShardGroup.start("probe", 1, faults);
         workers = new BoundedPool("probe-worker", 1, 1_000, faults);
-        RpcTransport transport = new RpcTransport(loop.shard(0).eventLoop(), workers, workers, new PeerNetwork(SystemClock.INSTANCE),
+        RpcTransport transport = new RpcTransport(loop.shard(0).eventLoop(), workers, workers,
+                new PeerNetwork(SystemClock.INSTANCE),
                 RpcCallServer.TYPES, null, PeerLogins.NONE, new AnonymousHandshake(), new RpcCounters(),
                 TlsTransition.REQUIRED);
         calls = new RpcControllerCalls(loop.shard(0), transport, this.controllers::get, TIMEOUT_MS);

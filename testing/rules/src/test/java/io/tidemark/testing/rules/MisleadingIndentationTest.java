@@ -30,6 +30,7 @@ class MisleadingIndentationTest {
 
     private static List<String> found(String statements) {
         return MisleadingIndentation
-                .in(ParsedSource.parse(new SourceFile("A.java", "class A { void a() {\n" + statements + "}}")));
+                .in(ParsedSource
+                        .parse(new SourceFile("A.java", "class A { void a() {\n" + statements + "}}")));
     }
 }

@@ -43,7 +43,8 @@ final class ModuleDependencies {
             Map.entry("tls", Set.of("port", "system", "config", "metrics")), //
             Map.entry("sasl", Set.of("port", "system", "config", "metadata", "access", "plugin")), //
             Map.entry("admin",
-                    Set.of("port", "system", "text", "config", "metadata", "access", "quota", "sasl", "status",
+                    Set.of("port", "system", "text", "config", "metadata", "access", "quota", "sasl",
+                            "status",
                             "mirror", "schema", "balance")));
 
     private ModuleDependencies() {}

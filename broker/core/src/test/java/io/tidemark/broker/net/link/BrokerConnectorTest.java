@@ -36,7 +36,8 @@ class BrokerConnectorTest {
 
     private String connect(TestBroker broker, String clusterId, int brokerId) throws Exception {
         CompletableFuture<String> result = new CompletableFuture<>();
-        BrokerConnector connector = BrokerConnector.of(shards.shard(0), Runnable::run, LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)),
+        BrokerConnector connector = BrokerConnector.of(shards.shard(0), Runnable::run,
+                LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)),
                 () -> clusterId);
         shards.shard(0).execute(
                 () -> connector.open(brokerId, "127.0.0.1", broker.port(), new BrokerLink.Listener() {

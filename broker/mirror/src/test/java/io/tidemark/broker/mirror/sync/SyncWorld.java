@@ -181,8 +181,9 @@ final class SyncWorld implements OwnCluster.OwnCoordinators {
     private void publish() {
         for (TopicImage before : images.get().topics().all()) {
             if (image.topics().topic(before.id()) == null)
-                groups.machine().step(step -> groups.groups().offsets().deletions().topicDeleted(before.name(),
-                        before.id(), step));
+                groups.machine()
+                        .step(step -> groups.groups().offsets().deletions().topicDeleted(before.name(),
+                                before.id(), step));
         }
         images.set(image);
         here.onImage();

@@ -180,7 +180,8 @@ public final class BrokerLink implements RequestLink {
                         channelToInit.pipeline().addLast(new Responses());
                     }
                 });
-        ChannelFuture attempt = peers != null ? peers.roundTrips().connect(bootstrap, address, timeoutMs) : bootstrap.connect(address);
+        ChannelFuture attempt = peers != null ? peers.roundTrips().connect(bootstrap, address, timeoutMs)
+                : bootstrap.connect(address);
         attempt.addListener((ChannelFuture connecting) -> {
             if (!connecting.isSuccess())
                 fail(String.valueOf(connecting.cause().getMessage()));
@@ -322,8 +323,9 @@ public final class BrokerLink implements RequestLink {
 
         @Override
         public int roundTripMs() {
-            return peers != null && channel != null && channel.remoteAddress() instanceof InetSocketAddress peer
-                    ? peers.roundTrips().recentMs(peer.getAddress()) : 0;
+            return peers != null && channel != null
+                    && channel.remoteAddress() instanceof InetSocketAddress peer
+                            ? peers.roundTrips().recentMs(peer.getAddress()) : 0;
         }
     }
 

@@ -104,7 +104,8 @@ public final class RegisterSchema implements RegistryChange<SubjectVersion> {
                             "The " + subject.describe() + " is in IMPORT mode, so a new schema needs an id.");
         for (VersionReference each : schema.content().references()) {
             if (image.versions().require(each.target(subject.context()), true).isDeleted())
-                throw new InvalidSchemaException("The reference '" + each.name() + "' is to a deleted version.");
+                throw new InvalidSchemaException(
+                        "The reference '" + each.name() + "' is to a deleted version.");
         }
         new DefectCheck(image, schemas).requireNoNewDefect(schema);
         List<String> reasons = compatibility.asNextVersion(image, schema);

@@ -208,7 +208,8 @@ class ReplicatedSchemaLogTest {
     private Peers connect() {
         Listener address = Listener.newBuilder().setHost("127.0.0.1").setPort(broker.port()).build();
         connections.add(new BrokerCalls(context.metadataShard(), _ -> Optional.of(address),
-                BrokerConnector.of((EventLoopShard) context.metadataShard(), context.io(), LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)),
+                BrokerConnector.of((EventLoopShard) context.metadataShard(), context.io(),
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)),
                         () -> "")));
         return connections.getLast();
     }

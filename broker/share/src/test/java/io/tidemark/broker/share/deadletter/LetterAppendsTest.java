@@ -60,7 +60,8 @@ class LetterAppendsTest {
                 Events.created(Events.partition(id, 0, TestBroker.SELF))), 1).after());
         BrokerCalls calls = new BrokerCalls(shards.shard(0), _ -> Optional.of(
                 Listener.newBuilder().setHost("127.0.0.1").setPort(leader.port()).build()),
-                BrokerConnector.of(shards.shard(0), Runnable::run, LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), () -> ""));
+                BrokerConnector.of(shards.shard(0), Runnable::run,
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), () -> ""));
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
         new LetterAppends(images, leader.host, calls, SystemClock.INSTANCE).append(
                 new TopicIdPartition(id, 0, "dlq.a"), MemoryRecords.withRecords(Compression.NONE, letters),

@@ -58,7 +58,8 @@ public final class MembersLoad implements StateLoad {
                 if (HEARTBEATS.error(responses.get(i)) == Errors.NONE
                         && accepted++ % PipelinedGroupCalls.SAMPLE_INTERVAL == 0)
                     sample.add(
-                            joins.get(i).setMemberEpoch(responses.get(i).memberEpoch()).setTopicPartitions(null));
+                            joins.get(i).setMemberEpoch(responses.get(i).memberEpoch())
+                                    .setTopicPartitions(null));
             }
         }
         return new Added(accepted, groups - accepted);

@@ -17,8 +17,9 @@
  * controller that has just failed are not. A controller of an older epoch than the latest known one is never followed.
  *
  * <p><b>Certainty.</b> A broker acts only on committed metadata, which it gets by pulls. A command that was sent and
- * has no response may have been executed; it is never sent again, and the caller gets an unknown outcome. Only a
- * client's CreateTopics is repeated.
+ * has no response may have been executed. {@link io.tidemark.controller.call.RepeatPolicy} lets most commands of
+ * clients be sent again: the controller looks for the receipt of an earlier attempt, so they take effect once. For any
+ * other command, or if the receipt may be missing, the caller gets an unknown outcome.
  *
  * <p><b>Threads.</b> Everything is confined to one shard of the broker; listeners are called on it. Only the parsing
  * of snapshots runs on a pool, and returns its result as a task. Images and deltas are safe on any thread.

@@ -1,6 +1,6 @@
 /**
  * Record batches: their format, the scanner that reads them from a file, the checks of a follower, and the results of
- * appending to a log and reading from it. docs/internals/log.md shows the layout of a batch.
+ * appending to a log and reading from it. The comment of {@code RecordBatch} shows the layout of a batch.
  *
  * <p>A {@link io.tidemark.replication.record.RecordBatch} is a reusable view of the bytes; only
  * {@link io.tidemark.replication.record.RecordInput} decompresses records. A

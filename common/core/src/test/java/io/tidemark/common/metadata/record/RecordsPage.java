@@ -6,14 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Renders docs/internals/metadata-records.md from the comments in metadata.proto. */
 final class RecordsPage {
-    private static final Pattern TYPE = Pattern.compile("(message|enum) (\\w+) \\{(\\})?");
+    private static final Pattern TYPE = Pattern.compile("(?:message|enum) (\\w+) \\{(\\})?");
     private static final Pattern FIELD = Pattern
             .compile("((?:repeated |optional )?)(\\w+ )?(\\w+) = (\\d+);");
+    private static final Pattern SINCE = Pattern.compile("Since (\\d+)");
 
     private static final String TOP = """
             # Metadata records
@@ -31,7 +33,7 @@ final class RecordsPage {
             - A record is a `MetadataRecord` with one event. **The kind's number** is the field number of \
             that event. Neither it nor the number or type of any field ever changes or is used again.
             - "Since N" is the level of the feature `metadata.version` from which a node may write a kind or \
-            a field.
+            a field. A field or a value without one has the level of its message.
             - A node that does not know **a kind** (or the number of an enum's value) keeps the record as it \
             is, at most 64 MiB of them, and writes them at the end of its snapshots in the order in which they \
             came. So a new kind must not depend on standing before one that is older.
@@ -48,53 +50,60 @@ final class RecordsPage {
             No record is larger than 4 MiB, no batch than 64 MiB.
             """;
 
-    private record Field(String type, String name, String number, String comment) {}
+    /** A field of a message, or a value of an enum, which has no type. */
+    record Field(String type, String name, String number, String comment) {}
 
-    private record Type(String kind, String comment, List<Field> fields) {}
+    record Type(String comment, List<Field> fields) {}
 
     private RecordsPage() {}
 
     static String render(String proto) {
-        Map<String, Type> types = parse(proto.substring(proto.indexOf("// One event.")));
+        Map<String, Type> types = parse(proto);
         Type envelope = Objects.requireNonNull(types.remove("MetadataRecord"));
-        StringBuilder page = new StringBuilder(TOP)
-                .append("\n## Kinds\n\n| number | kind |\n| --- | --- |\n");
+        StringBuilder page = new StringBuilder(TOP).append("\n## Kinds\n\n");
         for (Field kind : envelope.fields)
-            page.append("| %s | [%s](#%s) |\n".formatted(kind.number, kind.type,
+            page.append("- %s [%s](#%s)\n".formatted(kind.number, kind.type,
                     kind.type.toLowerCase(Locale.ROOT)));
-        page.append("\n## Messages\n");
+        page.append("\n## Messages\n\nEach field has its number, name and type.\n");
         types.forEach((name, type) -> append(page, name, type));
         return page.toString();
     }
 
     private static void append(StringBuilder page, String name, Type type) {
-        page.append("\n### ").append(name).append("\n\n").append(type.comment).append('\n');
-        if (type.fields.isEmpty())
-            return;
-        boolean isEnum = type.kind.equals("enum");
-        page.append(isEnum ? "\n| value | name | meaning |\n" : "\n| number | field | type | meaning |\n");
-        page.append(isEnum ? "| --- | --- | --- |\n" : "| --- | --- | --- | --- |\n");
+        OptionalInt ownLevel = levelIn(type.comment);
+        String since = " Since %d.".formatted(ownLevel.orElseGet(() -> lowestLevel(type.fields)));
+        page.append("\n### %s\n\n%s%s\n".formatted(name, type.comment, ownLevel.isPresent() ? "" : since));
+        if (!type.fields.isEmpty())
+            page.append('\n');
         for (Field field : type.fields) {
-            page.append("| ").append(field.number).append(" | `").append(field.name).append("` | ");
-            if (!isEnum)
-                page.append(field.type).append(" | ");
-            page.append(field.comment).append(" |\n");
+            page.append("- %s `%s`%s: %s\n".formatted(field.number, field.name,
+                    field.type.isEmpty() ? "" : " (" + field.type + ")", field.comment.replace(since, "")));
         }
     }
 
-    private static Map<String, Type> parse(String proto) {
+    private static int lowestLevel(List<Field> fields) {
+        return fields.stream().flatMapToInt(field -> levelIn(field.comment).stream()).min().orElseThrow();
+    }
+
+    /** Returns the level of metadata.version that a text names first. */
+    static OptionalInt levelIn(String text) {
+        Matcher since = SINCE.matcher(text);
+        return since.find() ? OptionalInt.of(Integer.parseInt(since.group(1))) : OptionalInt.empty();
+    }
+
+    static Map<String, Type> parse(String proto) {
         Map<String, Type> types = new LinkedHashMap<>();
         StringBuilder comment = new StringBuilder();
-        Type current = new Type("", "", new ArrayList<>());
-        for (String raw : proto.lines().toList()) {
+        Type current = new Type("", new ArrayList<>());
+        for (String raw : proto.substring(proto.indexOf("// One event.")).lines().toList()) {
             String line = raw.strip();
             Matcher type = TYPE.matcher(line);
             Matcher field = FIELD.matcher(line);
             if (line.startsWith("//")) {
                 comment.append(comment.isEmpty() ? "" : " ").append(line.substring(2).strip());
             } else if (type.matches()) {
-                current = new Type(type.group(1), takeText(comment), new ArrayList<>());
-                types.put(type.group(2), current);
+                current = new Type(takeText(comment), new ArrayList<>());
+                types.put(type.group(1), current);
             } else if (field.matches()) {
                 String of = field.group(2) == null ? "" : field.group(2).strip();
                 current.fields

@@ -29,14 +29,36 @@ class RecordsPageTest {
         for (Descriptor message : Metadata.getDescriptor().getMessageTypes()) {
             if (message.getName().equals("MetadataRecord"))
                 continue;
-            assertThat(page).contains("### " + message.getName() + "\n");
-            message.getFields().forEach(field -> assertThat(page)
-                    .containsPattern(
-                            "\\| %d \\| `%s` \\| [^|]+ \\| [^|]{6,} \\|\\n".formatted(field.getNumber(),
-                                    field.getName())));
+            String section = sectionOf(page, message.getName());
+            message.getFields().forEach(field -> assertThat(section).containsPattern(
+                    "\\n- %d `%s` \\([\\w ]+\\): .{6,}\\n".formatted(field.getNumber(), field.getName())));
         }
-        assertThat(page.lines().filter(line -> line.startsWith("| ") && line.contains("`"))
-                .filter(line -> !line.matches(".*Since [1-4]\\..*") && !line.contains("Never written.")))
-                .isEmpty();
+    }
+
+    @Test
+    void everyFieldHasALevelWhichThePageShowsBesideItOrItsMessage() throws IOException {
+        String page = Files.readString(PAGE);
+        RecordsPage.parse(Files.readString(PROTO)).forEach((name, type) -> {
+            if (!name.equals("MetadataRecord"))
+                type.fields().forEach(field -> assertLevel(sectionOf(page, name), field));
+        });
+    }
+
+    private static void assertLevel(String section, RecordsPage.Field field) {
+        if (field.comment().contains("Never written."))
+            return;
+        assertThat(field.comment()).as(field.name()).containsPattern("Since [1-4]\\.");
+        String start = "- %s `%s`".formatted(field.number(), field.name());
+        String line = section.lines().filter(each -> each.startsWith(start)).findFirst().orElseThrow();
+        String ofMessage = section.substring(0, section.indexOf("\n- "));
+        assertThat(RecordsPage.levelIn(line + ofMessage)).as(line)
+                .isEqualTo(RecordsPage.levelIn(field.comment()));
+    }
+
+    private static String sectionOf(String page, String name) {
+        int start = page.indexOf("### " + name + "\n");
+        assertThat(start).as("the heading of %s", name).isNotNegative();
+        int end = page.indexOf("\n### ", start);
+        return end < 0 ? page.substring(start) : page.substring(start, end);
     }
 }

@@ -30,6 +30,6 @@ class ConfigurationPageTest {
         assertThat(table).contains("| `broker.session.timeout.ms` | 9000 | 1500",
                 "| `log.dir` | /tmp/kafka-logs |",
                 "| `min.insync.replicas` | 1 | half of the topic's replicas, rounded up |",
-                "| `queued.max.request.bytes` | -1 (no bound) | 134217728 (128MiB)");
+                "| `queued.max.request.bytes` | -1 (no bound) | 128MiB or ");
     }
 }

@@ -25,13 +25,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One attempt to repair a damaged place: determines its extent, requests the batches from other replicas, and puts them
- * in place. It uses at most one I/O thread at a time. Owned by the shard.
+ * in place. Owned by the shard.
  *
  * <pre>
- *   determine the extent --> request batches --> write them --> tell the log --> end
- *          (I/O)               (network)   ^        (I/O)
- *                                          +-- more are needed, or the copy was of no use
+ *   Starting --> Locating --> Patching --> Rebuilding --> Ended
+ *                    |     (they do not fit)    ^
+ *                    +--------------------------+ (only deleted records are damaged)
  * </pre>
+ *
+ * <p>Each state may lead to {@code Ended}. The three steps in between alternate with {@code OnIo}.
  */
 final class RepairAttempt {
     private static final Logger LOG = LoggerFactory.getLogger(RepairAttempt.class);
@@ -41,6 +43,31 @@ final class RepairAttempt {
 
     private static final int NO_BROKER = -1;
 
+    private sealed interface State {}
+
+    private record Starting() implements State {}
+
+    /** A state in which the log keeps its segments: a repair must not bring back a deleted one. */
+    private sealed interface Step extends State {
+        Expected segment();
+    }
+
+    /** Reads the segment to find the extent of the damage. */
+    private record Locating(Expected segment) implements Step {}
+
+    /** Requests the missing batches, and writes them over the damaged bytes. */
+    private record Patching(Expected segment, DamagedRange range, SegmentPatch patch) implements Step {}
+
+    /** Writes a new segment; {@code left} is what a patch has not restored of the range. */
+    private record Rebuilding(Expected segment, DamagedRange range, DamagedRange left,
+            SegmentRebuild rebuild) implements Step {}
+
+    /** An I/O thread works for a step, which continues afterwards. */
+    private record OnIo() implements State {}
+
+    /** Nothing follows but closing the files and reporting the end. */
+    private record Ended() implements State {}
+
     private final RepairedReplica replica;
     private final RepairSource source;
     private final PartitionLog log;
@@ -49,13 +76,14 @@ final class RepairAttempt {
     private final Consumer<RepairOutcome> onEnd;
     private final CopyRequests copies;
     private final ByteBuffer window = ByteBuffer.allocate(BatchScanner.WHOLE_WINDOW_BYTES);
-    private boolean working;
-    private boolean isOver;
-    private boolean isHoldingSegments;
+    private final List<RepairedReplica.BlockingWork> closers = new ArrayList<>(0);
     private final List<Runnable> whenStopped = new ArrayList<>(0);
-    private @Nullable Expected expected;
-    private @Nullable SegmentPatch patch;
-    private @Nullable SegmentRebuild rebuild;
+
+    /**
+     * Invariants: at most one I/O thread works for the attempt, and only while the segments are kept. The state does not
+     * change meanwhile, and not after the end.
+     */
+    private State state = new Starting();
 
     /**
      * @param mayLog whether the log may have another line about a repair now
@@ -74,47 +102,52 @@ final class RepairAttempt {
 
     /** Stops; {@code then} runs once no thread uses the log, and the end is not reported. */
     void stop(Runnable then) {
-        isOver = true;
         whenStopped.add(then);
-        if (!working && canStop())
-            close(() -> whenStopped.forEach(Runnable::run));
+        if (!(state instanceof OnIo) && canStop())
+            end(RepairOutcome.UNAVAILABLE);
     }
 
     /** Whether the log is consistent, so that the attempt may stop here. */
     private boolean canStop() {
-        return rebuild == null || rebuild.stage().canStop() || log.isOffline();
+        return !(state instanceof Rebuilding now) || now.rebuild().stage().canStop() || log.isOffline();
     }
 
-    private void close(Runnable then) {
-        SegmentPatch openPatch = patch;
-        SegmentRebuild openRebuild = rebuild;
-        patch = null;
-        rebuild = null;
-        if (isHoldingSegments)
-            new LogRestoration(log).endRepair();
-        isHoldingSegments = false;
-        if (openPatch == null && openRebuild == null && !copies.isOpen()) {
-            then.run();
-            return;
-        }
-        working = true;
-        replica.onIo(() -> {
-            copies.close();
-            if (openPatch != null)
-                openPatch.close();
-            if (openRebuild != null)
-                openRebuild.close();
-        }, _ -> then.run());
+    private void enter(State next, Object why) {
+        if (state instanceof OnIo || state instanceof Ended)
+            throw replica.fault("cannot go from " + nameOf(state) + " to " + nameOf(next));
+        state = next;
+        if (LOG.isDebugEnabled())
+            LOG.debug("The repair of {} is in state {}: {}", replica.partition(), nameOf(next), why);
+    }
+
+    private static String nameOf(State state) {
+        return state.getClass().getSimpleName();
     }
 
     private void end(RepairOutcome outcome) {
-        isOver = true;
-        close(() -> {
-            if (whenStopped.isEmpty())
-                onEnd.accept(outcome);
-            else
-                whenStopped.forEach(Runnable::run);
-        });
+        if (state instanceof Ended)
+            return;
+        if (state instanceof Step)
+            new LogRestoration(log).endRepair();
+        enter(new Ended(), whenStopped.isEmpty() ? outcome : "it was stopped");
+        if (copies.isOpen())
+            closers.addFirst(copies::close);
+        if (closers.isEmpty())
+            report(outcome);
+        else
+            replica.onIo(this::closeFiles, _ -> report(outcome));
+    }
+
+    private void closeFiles() throws IOException {
+        for (RepairedReplica.BlockingWork each : closers)
+            each.run();
+    }
+
+    private void report(RepairOutcome outcome) {
+        if (whenStopped.isEmpty())
+            onEnd.accept(outcome);
+        else
+            whenStopped.forEach(Runnable::run);
     }
 
     // ---- the extent
@@ -123,20 +156,19 @@ final class RepairAttempt {
         onLog(() -> {
             LogRestoration restoration = new LogRestoration(log);
             Expected found = restoration.segmentOf(place.damage);
-            expected = found;
             if (found == null) {
                 end(RepairOutcome.INTACT);
                 return;
             }
             restoration.beginRepair();
-            isHoldingSegments = true;
+            enter(new Locating(found), place.damage);
             findStart(found);
         });
     }
 
     private void findStart(Expected found) {
         ColdReader reader = new ColdReader("repairs", ReadPriority.LIVE, () -> {
-            if (!isOver)
+            if (state instanceof Locating)
                 onLog(() -> findStart(found));
         });
         BatchStart start = log.attempt(reader,
@@ -180,16 +212,17 @@ final class RepairAttempt {
         }
         if (range.endOffset() <= found.logStartOffset()) {
             // Nobody needs these records, but a search for the next ones cannot pass them.
-            onLog(() -> rebuild(found, range, null));
+            onLog(() -> rebuild(found, range, range, null));
             return;
         }
         if (range.firstOffset() >= range.endOffset()) {
             onLog(() -> discardExcess(found, range));
             return;
         }
-        SegmentPatch begun = new SegmentPatch(found, range, window);
-        patch = begun;
-        request(begun);
+        Patching next = new Patching(found, range, new SegmentPatch(found, range, window));
+        closers.add(next.patch()::close);
+        enter(next, range);
+        request(next);
     }
 
     /** Removes bytes after the last batch of a segment. Elsewhere they are left, since no record is missing. */
@@ -206,17 +239,19 @@ final class RepairAttempt {
 
     // ---- the batches
 
-    private void request(SegmentPatch now) {
-        request(now.nextOffset(), now.endOffset(), now::recognizes, this::onNoCopy, batches -> {
-            SegmentPatch.Result[] result = {SegmentPatch.Result.BAD_COPY};
-            onIo(() -> result[0] = now.accept(batches.records(), batches.endOffset()),
-                    () -> onAccepted(now, result[0], batches.brokerId()));
-        });
+    private void request(Patching now) {
+        SegmentPatch patch = now.patch();
+        request(now, patch.nextOffset(), patch.endOffset(), patch::recognizes, () -> onNoCopy(now.range()),
+                batches -> {
+                    SegmentPatch.Result[] result = {SegmentPatch.Result.BAD_COPY};
+                    onIo(() -> result[0] = patch.accept(batches.records(), batches.endOffset()),
+                            () -> onAccepted(now, result[0], batches.brokerId()));
+                });
     }
 
-    private void request(long nextOffset, long endOffset, Predicate<ByteBuffer> isOwn, Runnable onNoCopy,
-            Consumer<RepairResponse.Batches> accept) {
-        long firstOffset = expected == null ? nextOffset : expected.firstNeeded(nextOffset);
+    private void request(Step now, long nextOffset, long endOffset, Predicate<ByteBuffer> isOwn,
+            Runnable onNoCopy, Consumer<RepairResponse.Batches> accept) {
+        long firstOffset = now.segment().firstNeeded(nextOffset);
         if (firstOffset >= endOffset) {
             end(RepairOutcome.INTACT);
             return;
@@ -233,17 +268,17 @@ final class RepairAttempt {
     private void fetch(RepairRequest request, Consumer<RepairResponse> then) {
         boolean[] isAnswered = {false};
         source.fetch(request, response -> {
-            if (isAnswered[0] || isOver)
+            if (isAnswered[0] || state instanceof Ended)
                 return;
             isAnswered[0] = true;
+            LOG.debug("The response to {} is {}", request, response);
             then.accept(response);
         });
     }
 
     /** Records that no replica has are not missed, unless there are damaged bytes in their place. */
-    private void onNoCopy() {
-        DamagedRange range = place.range;
-        if (range == null || !range.isGap() || !place.isLastTry() || copies.hasRefused()) {
+    private void onNoCopy(DamagedRange range) {
+        if (!range.isGap() || !place.isLastTry() || copies.hasRefused()) {
             end(RepairOutcome.NO_COPY);
             return;
         }
@@ -256,24 +291,21 @@ final class RepairAttempt {
         });
     }
 
-    private void onAccepted(SegmentPatch now, SegmentPatch.Result result, int brokerId) {
+    private void onAccepted(Patching now, SegmentPatch.Result result, int brokerId) {
         switch (result) {
             case INCOMPLETE -> request(now);
             case BAD_COPY, NOTHING_MISSING -> {
                 copies.exclude(brokerId);
                 request(now);
             }
-            case RESTORED -> onLog(() -> restored(now.hasTransactions(), brokerId));
+            case RESTORED ->
+                onLog(() -> restored(now.segment(), now.range(), now.patch().hasTransactions(), brokerId));
             case SAME -> end(RepairOutcome.INTACT);
-            case OTHER_SIZE -> onLog(() -> beginRebuild(now.remaining()));
+            case OTHER_SIZE -> onLog(() -> beginRebuild(now));
         }
     }
 
-    private void restored(boolean hasTransactions, int brokerId) {
-        DamagedRange range = place.range;
-        Expected segment = expected;
-        if (range == null || segment == null)
-            return;
+    private void restored(Expected segment, DamagedRange range, boolean hasTransactions, int brokerId) {
         LogRestoration restoration = new LogRestoration(log);
         restoration.restored(segment, range.firstOffset());
         if (place.isRecovered && hasTransactions)
@@ -292,9 +324,10 @@ final class RepairAttempt {
 
     // ---- rewriting the segment
 
-    private void beginRebuild(DamagedRange left) {
-        Expected segment = expected;
-        if (segment == null || log.isInActiveSegment(segment.segment().baseOffset())) {
+    private void beginRebuild(Patching now) {
+        Expected segment = now.segment();
+        DamagedRange left = now.patch().remaining();
+        if (log.isInActiveSegment(segment.segment().baseOffset())) {
             end(RepairOutcome.NO_COPY);
             return;
         }
@@ -309,10 +342,11 @@ final class RepairAttempt {
             return;
         }
         boolean isInserted = isAtEnd && left.firstOffset() > segment.segment().baseOffset();
-        rebuild(segment, left, isInserted ? left : null);
+        rebuild(segment, now.range(), left, isInserted ? left : null);
     }
 
-    private void rebuild(Expected segment, DamagedRange left, @Nullable DamagedRange missingEnd) {
+    private void rebuild(Expected segment, DamagedRange range, DamagedRange left,
+            @Nullable DamagedRange missingEnd) {
         SegmentFiles files = new LogRestoration(log).filesForRebuild();
         LogConfig.Rolling rolling = log.config().rolling();
         SegmentRebuild[] begun = {null};
@@ -323,8 +357,10 @@ final class RepairAttempt {
             begun[0] = new SegmentRebuild(segment, missingEnd, files, window, rolling.indexIntervalBytes(),
                     rolling.segmentBytes());
         }, () -> {
-            rebuild = begun[0];
-            step(begun[0], left, NO_BROKER);
+            Rebuilding next = new Rebuilding(segment, range, left, begun[0]);
+            closers.add(next.rebuild()::close);
+            enter(next, left);
+            step(next, NO_BROKER);
         });
     }
 
@@ -337,57 +373,60 @@ final class RepairAttempt {
     }
 
     /** @param brokerId the last broker that has sent batches */
-    private void step(SegmentRebuild now, DamagedRange left, int brokerId) {
-        switch (now.stage()) {
-            case COPYING, COMMITTING, DELETING, SYNCING -> onIo(now::onIo, () -> step(now, left, brokerId));
-            case REQUESTING -> request(now.nextOffset(), now.endOffset(), _ -> false,
-                    () -> onNoCopy(now, left, brokerId), batches -> append(now, left, batches));
+    private void step(Rebuilding now, int brokerId) {
+        SegmentRebuild rebuild = now.rebuild();
+        switch (rebuild.stage()) {
+            case COPYING, COMMITTING, DELETING, SYNCING -> onIo(rebuild::onIo, () -> step(now, brokerId));
+            case REQUESTING -> request(now, rebuild.nextOffset(), rebuild.endOffset(), _ -> false,
+                    () -> onNoCopy(now, brokerId), batches -> append(now, batches));
             case REPLACING, RENAMING -> onLog(() -> {
-                now.onShard(log);
-                step(now, left, brokerId);
+                rebuild.onShard(log);
+                step(now, brokerId);
             });
-            case DONE -> onLog(() -> rebuilt(now, left, brokerId));
+            case DONE -> onLog(() -> rebuilt(now, brokerId));
         }
     }
 
-    private void append(SegmentRebuild now, DamagedRange left, RepairResponse.Batches batches) {
+    private void append(Rebuilding now, RepairResponse.Batches batches) {
         SegmentPatch.Result[] result = {SegmentPatch.Result.BAD_COPY};
-        onIo(() -> result[0] = now.accept(batches.records(), batches.endOffset()), () -> {
+        onIo(() -> result[0] = now.rebuild().accept(batches.records(), batches.endOffset()), () -> {
             if (result[0] == SegmentPatch.Result.BAD_COPY)
                 copies.exclude(batches.brokerId());
             if (result[0] == SegmentPatch.Result.OTHER_SIZE)
                 end(RepairOutcome.NO_COPY);
             else
-                step(now, left, batches.brokerId());
+                step(now, batches.brokerId());
         });
     }
 
     /** A follower that is stuck among the missing records has only the first of them, which are restored. */
-    private void onNoCopy(SegmentRebuild now, DamagedRange left, int brokerId) {
+    private void onNoCopy(Rebuilding now, int brokerId) {
         boolean[] isComplete = {false};
-        onIo(() -> isComplete[0] = now.completeEarly(), () -> {
+        onIo(() -> isComplete[0] = now.rebuild().completeEarly(), () -> {
             if (isComplete[0])
-                step(now, left, brokerId);
+                step(now, brokerId);
             else
-                onNoCopy();
+                onNoCopy(now.range());
         });
     }
 
-    private void rebuilt(SegmentRebuild now, DamagedRange left, int brokerId) {
-        Expected segment = expected;
-        if (segment != null && now.isInserted() && left.position() < segment.segment().size())
-            new LogRestoration(log).cut(segment, left.position(), left.firstOffset());
-        restored(now.hasTransactions(), brokerId);
+    private void rebuilt(Rebuilding now, int brokerId) {
+        DamagedRange left = now.left();
+        if (now.rebuild().isInserted() && left.position() < now.segment().segment().size())
+            new LogRestoration(log).cut(now.segment(), left.position(), left.firstOffset());
+        restored(now.segment(), now.range(), now.rebuild().hasTransactions(), brokerId);
     }
 
     // ---- threads and failures
 
     private void onIo(RepairedReplica.BlockingWork work, Runnable then) {
-        working = true;
+        if (!(state instanceof Step step))
+            throw replica.fault("uses an I/O thread in state " + nameOf(state));
+        state = new OnIo();
         replica.onIo(work, failure -> {
-            working = false;
+            state = step;
             if (!whenStopped.isEmpty() && canStop())
-                close(() -> whenStopped.forEach(Runnable::run));
+                end(RepairOutcome.UNAVAILABLE);
             else if (failure == null)
                 then.run();
             else

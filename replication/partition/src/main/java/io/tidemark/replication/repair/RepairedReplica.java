@@ -39,4 +39,9 @@ public interface RepairedReplica {
 
     /** Called when the disk has failed. */
     void failed(LogOfflineException cause);
+
+    /** Reports a broken invariant, which halts the node. The caller throws the result. */
+    default RuntimeException fault(String what) {
+        return log().owner().faultHandler().handleFault("The repair of " + partition() + " " + what, null);
+    }
 }

@@ -6,6 +6,7 @@ import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.record.Damage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,8 +37,13 @@ public final class ReplicaRepair {
     private final RepairPorts ports;
     private final List<DamagedPlace> places = new ArrayList<>(0);
     private @Nullable RepairedReplica host;
+
+    /** Invariants: at most one attempt runs, and only while the replica {@link #isBusy}. */
     private @Nullable RepairAttempt running;
+
+    /** Whether the replica has one of the shard's slots, or waits for one. Invariant: it releases the slot once. */
     private boolean isBusy;
+
     private boolean isPaused;
     private boolean isStopped;
     private boolean isReported;
@@ -168,8 +174,10 @@ public final class ReplicaRepair {
     }
 
     private void attempt(RepairedReplica replica, DamagedPlace place) {
+        if (running != null || !isBusy)
+            throw replica.fault("begins a second attempt, or one without a slot");
         if (isPaused || isStopped) {
-            free();
+            free(replica);
             return;
         }
         RepairAttempt begun = new RepairAttempt(replica, ports.source(), place, this::mayLog,
@@ -178,7 +186,9 @@ public final class ReplicaRepair {
         begun.begin();
     }
 
-    private void free() {
+    private void free(RepairedReplica replica) {
+        if (!isBusy)
+            throw replica.fault("releases its slot twice");
         running = null;
         isBusy = false;
         ports.slots().release();
@@ -193,7 +203,7 @@ public final class ReplicaRepair {
 
     private void ended(RepairedReplica replica, DamagedPlace place, RepairOutcome last) {
         RepairOutcome outcome = confirmed(place, last);
-        free();
+        free(replica);
         place.report(outcome);
         long delayMs = switch (outcome) {
             case HEALED -> 0;
@@ -202,6 +212,9 @@ public final class ReplicaRepair {
             case UNAVAILABLE -> Backoff.doubledMs(FIRST_RETRY_MS, MAX_RETRY_MS, place.unavailable++);
         };
         place.dueMs = ports.nowMs() + delayMs;
+        if (LOG.isDebugEnabled())
+            LOG.debug("The repair of {} counts as {}; {} attempts have found no copy; backoff {} ms",
+                    replica.partition(), outcome, place.withoutCopy, delayMs);
         if (outcome == RepairOutcome.HEALED || outcome == RepairOutcome.INTACT)
             places.remove(place);
         if (outcome == RepairOutcome.INTACT)
@@ -266,7 +279,7 @@ public final class ReplicaRepair {
         }
         now.stop(() -> {
             if (now.equals(running)) // else an earlier pause has freed its slot
-                free();
+                free(Objects.requireNonNull(host));
             whenPaused.run();
         });
     }

@@ -7,8 +7,7 @@ import io.tidemark.replication.replica.LocalReplica;
  * Advances a leader's high watermark to the smallest log end offset in the maximal ISR. With {@code flush.messages=1}
  * only flushed records of the leader count. It does not advance while the committed ISR is smaller than
  * {@code min.insync.replicas}. Without that rule of KIP-966 a replica that left the ISR then, and became an eligible
- * leader replica, would lack records that were committed after it had left. The high watermark never decreases. Owned
- * by the shard.
+ * leader replica, would lack records that were committed after it had left. Owned by the shard.
  */
 final class HighWatermark {
     private final IsrContext context;

@@ -9,10 +9,12 @@ import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.metadata.IsrMember;
 import io.tidemark.replication.metadata.IsrProposal;
 import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.replica.LocalReplica;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A leader's ISR proposals: one at a time, each for the latest known partition epoch. As long as a proposal may still
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the shard; ends with the leader epoch.
  */
 final class IsrNegotiation {
+    private static final Logger LOG = LoggerFactory.getLogger(IsrNegotiation.class);
+
     /** A proposal with all its attempts. */
     private static final class Attempt {
         private final PartitionRegistration base;
@@ -59,16 +63,22 @@ final class IsrNegotiation {
     }
 
     private final IsrContext context;
-    private final TopicIdPartition partition;
+    private final LocalReplica local;
     private final Followers followers;
     private final IsrTracker.Listener listener;
+
+    /**
+     * The unsettled proposal. Invariants: there is at most one; it does not remove the leader; and each follower that it
+     * adds had all records below the high watermark, so that it may be elected.
+     */
     private @Nullable Attempt current;
+
     private long backoffUntilMs = Long.MIN_VALUE;
 
-    IsrNegotiation(IsrContext context, TopicIdPartition partition, Followers followers,
+    IsrNegotiation(IsrContext context, LocalReplica local, Followers followers,
             IsrTracker.Listener listener) {
         this.context = context;
-        this.partition = partition;
+        this.local = local;
         this.followers = followers;
         this.listener = listener;
     }
@@ -88,10 +98,17 @@ final class IsrNegotiation {
         return current != null && context.nowMs() - current.sinceMs >= ms;
     }
 
-    /** Proposes a new ISR; only allowed while {@link #isFree}. */
     void propose(PartitionRegistration base, BrokerIds newIsr) {
         if (!isFree())
-            throw new IllegalStateException("a second proposal for " + partition);
+            throw local.fault("proposes ISR " + newIsr + " too early, with " + this);
+        if (base.isr().contains(base.leader()) && !newIsr.contains(base.leader()))
+            throw local.fault("proposes ISR " + newIsr + " without its leader");
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress each = followers.get(i);
+            boolean joins = newIsr.contains(each.brokerId()) && !base.isr().contains(each.brokerId());
+            if (joins && each.logEndOffset() < local.log().highWatermark())
+                throw local.fault("proposes to add " + each + ", which lacks committed records");
+        }
         Attempt attempt = new Attempt(base, newIsr, members(base, newIsr), context.nowMs());
         current = attempt;
         send(attempt);
@@ -117,7 +134,7 @@ final class IsrNegotiation {
     }
 
     private void send(Attempt attempt) {
-        IsrProposal proposal = new IsrProposal(partition, attempt.base.leaderEpoch(),
+        IsrProposal proposal = new IsrProposal(local.id(), attempt.base.leaderEpoch(),
                 attempt.base.partitionEpoch(), attempt.members);
         context.proposer().propose(proposal, outcome -> onOutcome(attempt, outcome));
     }
@@ -130,6 +147,7 @@ final class IsrNegotiation {
     private void onOutcome(Attempt attempt, Outcome<CommittedIsr> outcome) {
         if (!isCurrent(attempt))
             return;
+        LOG.debug("The outcome for {}, with {}, is {}", local.id(), this, outcome);
         switch (outcome) {
             case Answered<CommittedIsr>(CommittedIsr committed) -> committed(attempt, committed);
             case NotDone<CommittedIsr> notDone -> notDone(attempt, notDone);
@@ -183,5 +201,12 @@ final class IsrNegotiation {
             if (isCurrent(attempt))
                 send(attempt);
         });
+    }
+
+    @Override
+    public String toString() {
+        return current == null ? "no proposal"
+                : "proposal " + current.proposedIsr
+                        + (current.isUncertain ? " that may be committed, sent as " + current.members : "");
     }
 }

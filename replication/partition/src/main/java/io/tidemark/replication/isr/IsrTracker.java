@@ -9,12 +9,16 @@ import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FollowerView;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The ISR of a partition, as its leader sees it in one leader epoch. It tracks the followers' progress from their
  * fetches, proposes ISR changes, and advances the high watermark. Owned by the shard.
  */
 public final class IsrTracker {
+    private static final Logger LOG = LoggerFactory.getLogger(IsrTracker.class);
+
     /** The leader, which has the requests that wait for the followers. Called on the shard. */
     public interface Listener {
         /** Called when the controllers have committed a proposal; must pass the result to {@link #update}. */
@@ -36,7 +40,13 @@ public final class IsrTracker {
     private final LeaderLease lease;
     private final HighWatermark highWatermark;
     private final ReadReplicaSelector readReplicas;
+
+    /** Invariant: the leader epoch stays the same, and the partition epoch rises. */
     private PartitionRegistration registration;
+
+    /** Only for logging: the high watermark at which records were last seen waiting, and the last one logged. */
+    private long waitingAt = -1;
+    private long loggedAt = -1;
 
     /** When the log last grew while all members of the ISR had everything. */
     private long isrCaughtUpMs;
@@ -50,7 +60,7 @@ public final class IsrTracker {
         this.registration = registration;
         this.policy = new IsrPolicy(context, local, followers, epochStartOffset,
                 registration.leaderEpoch() == 0, this::isUnderMinIsr);
-        this.negotiation = new IsrNegotiation(context, local.id(), followers, listener);
+        this.negotiation = new IsrNegotiation(context, local, followers, listener);
         this.lease = new LeaderLease(context, local.id(), followers, negotiation);
         this.highWatermark = new HighWatermark(context, local, followers, policy, negotiation);
         this.readReplicas = new ReadReplicaSelector(context.cluster(), registration.leader(), followers);
@@ -63,8 +73,10 @@ public final class IsrTracker {
         context.silentBrokers().add(listener);
     }
 
-    /** Applies a later partition epoch of the same leader epoch. */
     public void update(PartitionRegistration later) {
+        if (later.leaderEpoch() != registration.leaderEpoch() || !later.isLaterThan(registration))
+            throw local.fault("leads by " + registration + ", and was updated to " + later);
+        LOG.debug("{} had ISR {}, and now leads by {}", local.id(), registration.isr(), later);
         followers.resetJoined(registration.isr(), later.isr(), context.nowMs());
         later.isr().stream().filter(each -> !registration.isr().contains(each))
                 .forEach(context.slowBrokers()::onJoined);
@@ -296,7 +308,7 @@ public final class IsrTracker {
             return;
         BrokerIds joined = policy.withJoiners(registration.isr());
         if (joined.contains(brokerId))
-            negotiation.propose(registration, joined);
+            propose(joined, "followers have caught up");
     }
 
     /**
@@ -305,6 +317,8 @@ public final class IsrTracker {
      */
     public void checkLag() {
         lease.isStillStale(registration.isr());
+        if (LOG.isDebugEnabled() && local.log().highWatermark() < local.log().logEndOffset())
+            logHeldHighWatermark(local.log().highWatermark());
         if (followers.count() == 0 || !negotiation.isFree())
             return;
         BrokerIds isr = registration.isr();
@@ -314,7 +328,29 @@ public final class IsrTracker {
         if (left.equals(isr))
             left = policy.withIdleJoiners(isr);
         if (!left.equals(isr))
-            negotiation.propose(registration, left);
+            propose(left, left.size() < isr.size() ? "members lag" : "followers have caught up");
+    }
+
+    /** Logs once that records have waited for the same high watermark at two checks. */
+    private void logHeldHighWatermark(long offset) {
+        if (offset == waitingAt && offset != loggedAt) {
+            loggedAt = offset;
+            LOG.debug("The high watermark of {} is held: {}", local.id(), inputs());
+        }
+        waitingAt = offset;
+    }
+
+    private void propose(BrokerIds newIsr, String why) {
+        if (LOG.isDebugEnabled())
+            LOG.debug("Proposing ISR {} for {}, since {}: {}", newIsr, local.id(), why, inputs());
+        negotiation.propose(registration, newIsr);
+    }
+
+    /** Describes what the ISR and the high watermark depend on. */
+    private String inputs() {
+        return "ISR %s, min.insync.replicas %d, %s, high watermark %d, replicated here %d, log end offset %d, %s"
+                .formatted(registration.isr(), minInsync(), negotiation, local.log().highWatermark(),
+                        local.replicatedOffset(), local.log().logEndOffset(), followers());
     }
 
     /** Returns whether a member was found silent in any partition of the shard. */
@@ -335,7 +371,7 @@ public final class IsrTracker {
                 context.nowMs());
         if (left.equals(registration.isr()))
             return;
-        negotiation.propose(registration, left);
+        propose(left, "writers wait for silent members");
         for (int i = 0; i < registration.isr().size(); i++) {
             int member = registration.isr().get(i);
             if (!left.contains(member))

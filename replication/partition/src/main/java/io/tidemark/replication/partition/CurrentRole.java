@@ -37,7 +37,13 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     private final BooleanSupplier isLogHeld;
     private final Predicate<PartitionRegistration> mayLead;
     private final Runnable onReadyToFetch;
+
+    /** Invariant: a leader's log is never truncated. The leader must end first, and answer its writers. */
     private PartitionRole role = Settling.INSTANCE;
+
+    /** The leader epoch in which it last led or followed. Invariant: it never decreases. */
+    private int leaderEpoch;
+
     private @Nullable PartitionRegistration newest;
     private int newestMinInsync = APPLIED;
     private Runnable listener = () -> {};
@@ -168,6 +174,8 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             return;
         }
         if (!mayLead.test(next)) {
+            LOG.debug("{} cannot lead before its log is cut or checked against remote storage: {}",
+                    local.id(), next);
             pending.failWrites(Errors.NOT_LEADER_OR_FOLLOWER);
             listener.run();
             return;
@@ -176,6 +184,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     }
 
     private void beginLeading(PartitionRegistration next, LeaderTier.@Nullable RemoteState tier) {
+        enterEpoch("leader", next);
         Leader leader = new Leader(context, local, traffic, trimming, pending, next, this::applyRetention);
         if (tier != null)
             leader.tiering().continueFrom(tier);
@@ -187,11 +196,21 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     private void follow(PartitionRegistration next, long leaderHighWatermark) {
         leave();
         pending.failWrites(Errors.NOT_LEADER_OR_FOLLOWER);
+        enterEpoch("follower", next);
         Follower follower = new Follower(context.brokerId(), local, pending.fetches(), trimming, next,
                 leaderHighWatermark);
         role = follower;
         listener.run();
         notifyIfReady(follower);
+    }
+
+    private void enterEpoch(String as, PartitionRegistration next) {
+        if (next.leaderEpoch() < leaderEpoch)
+            throw local.fault("went back from leader epoch " + leaderEpoch + " to " + next);
+        leaderEpoch = next.leaderEpoch();
+        if (LOG.isDebugEnabled())
+            LOG.debug("{} becomes {} with log end offset {} and high watermark {}: {}", local.id(), as,
+                    local.log().logEndOffset(), local.log().highWatermark(), next);
     }
 
     /** Writes staged batches and leaves the role. Pending requests are kept. */
@@ -205,6 +224,8 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
 
     /** Leaves the role, because the log is about to be truncated, until {@link #applyNewest}. */
     void settle() {
+        if (role instanceof Leader)
+            throw local.fault("is truncated while it leads in epoch " + leaderEpoch);
         role = Settling.INSTANCE;
     }
 
@@ -384,6 +405,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             leave();
         }
         role = new Offline(error);
+        LOG.debug("{} has ended; its requests fail with {}", local.id(), error);
         local.releaseBacklog();
         pending.failWrites(error);
         listener.run();

@@ -45,7 +45,7 @@ final class Follower implements PartitionRole {
     /** The high watermark that the leader reported last in this epoch. */
     private long leaderHighWatermark;
 
-    /** The response whose batches are staged, until the end of the turn. */
+    /** The response whose batches are staged, until the end of the turn. Invariant: no other is appended meanwhile. */
     private @Nullable LeaderResponse staged;
 
     private boolean isWaitingForStore;
@@ -169,6 +169,8 @@ final class Follower implements PartitionRole {
 
     /** Appends records that start at the log end offset. */
     FollowerStep append(LeaderResponse response) {
+        if (staged != null)
+            throw local.fault("appends a second response before the first is written");
         long base = baseOffsetAcrossStart(response.records());
         if (base >= 0)
             return new FollowerStep.RestartAt(base, response.copy());
@@ -196,6 +198,11 @@ final class Follower implements PartitionRole {
     }
 
     private FollowerStep diverged(EpochEndOffset leader, long leaderStartOffset) {
+        if (LOG.isDebugEnabled())
+            LOG.debug("{} ends at {} and has {}; it diverges from leader {}, which starts at {} and has {}",
+                    local.id(), local.log().logEndOffset(),
+                    local.log().endOffsetForEpoch(leader.leaderEpoch()),
+                    registration.leader(), leaderStartOffset, leader);
         if (leader.endOffset() < leaderStartOffset)
             return restartAt(leaderStartOffset);
         long cut = EpochTruncation.truncationOffset(local.log(), leader);

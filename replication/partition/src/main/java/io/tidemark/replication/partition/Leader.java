@@ -50,6 +50,9 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** Whether it is ending. A writer that gets its response meanwhile may append again at once. */
     private boolean isEnding;
 
+    /** The highest high watermark that it has set. Invariant: the log's is never lower while it leads. */
+    private long committedOffset;
+
     /** Whether its mirror has asked the controllers for a change that ends this epoch. */
     private boolean isAwaitingNextEpoch;
 
@@ -257,9 +260,12 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** Returns whether the high watermark could advance; then it completes the requests that waited for it. */
     private boolean advanceHighWatermark() {
         long before = local.log().highWatermark();
+        if (before < committedOffset && !isEnding)
+            throw local.fault("has lowered its high watermark from " + committedOffset + " to " + before);
         if (local.writes().isBlocked() || local.log().isOffline() || !isr.advanceHighWatermark())
             return false;
         long highWatermark = local.log().highWatermark();
+        committedOffset = highWatermark;
         trimCopyBelow(highWatermark);
         gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
         produces.complete(highWatermark);

@@ -23,6 +23,7 @@ final class FollowerTruncation {
     private final JobContext context;
     private final LocalReplica local;
     private Consumer<@Nullable LogOfflineException> onEnd = _ -> {};
+    /** Invariant: one truncation runs at a time. */
     private boolean running;
     private @Nullable Runnable whenStopped;
 
@@ -36,7 +37,7 @@ final class FollowerTruncation {
     }
 
     /**
-     * Starts a truncation; only allowed while none runs.
+     * Starts a truncation.
      *
      * @param whenFree runs its argument once nothing else uses the log
      * @param whenEnded called on the shard when the log is back, with the failure or null
@@ -44,7 +45,7 @@ final class FollowerTruncation {
     void begin(Cut cut, Consumer<Runnable> whenFree,
             Consumer<@Nullable LogOfflineException> whenEnded) {
         if (running)
-            throw new IllegalStateException("truncated twice at once: " + local.id());
+            throw local.fault("is truncated twice at once");
         running = true;
         onEnd = whenEnded;
         whenFree.accept(() -> local.stopFlushes(() -> lend(cut)));

@@ -88,6 +88,11 @@ public final class LocalReplica {
         return directory;
     }
 
+    /** Reports a broken invariant of this replica, which halts the node. The caller throws the result. */
+    public RuntimeException fault(String what) {
+        return log.owner().faultHandler().handleFault(id + " " + what, null);
+    }
+
     /** Switches to another log in another directory. No flush of the previous log runs or starts. */
     void moved(PartitionLog newLog, LogDirectory newDirectory) {
         releaseBacklog();

@@ -159,6 +159,9 @@ public final class LogJobs {
      * @param producers the snapshot of the producers' states at the offset; null if there are none
      */
     public void restartAt(long offset, @Nullable ByteBuffer producers, Runnable whenTruncated) {
+        if (LOG.isDebugEnabled())
+            LOG.debug("Emptying {}, which has offsets {} to {}; it restarts at offset {}", local.id(),
+                    local.log().logStartOffset(), local.log().logEndOffset(), offset);
         truncate(loan -> loan.truncateFullyAndStartAt(offset, producers), whenTruncated);
     }
 

@@ -7,6 +7,7 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.PastDeletion;
 import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.port.Countdown;
+import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogStore;
 import java.util.HashSet;
@@ -53,13 +54,17 @@ final class KeptReplicas {
     private final int brokerId;
     private final LogStore store;
     private final Executor io;
+    private final FaultHandler faults;
     private final Shard shard;
     private final List<ShardReplicas> shards;
     private final Consumer<String> assign;
     private final RetentionGrace grace;
     /** Undeleted replicas that lack records. They stay closed until the controllers know it, so that none leads. */
     private final Set<TopicPartition> lost = new HashSet<>();
-    /** Completes when the I/O of the last round has ended; null once the broker stops. Used on any thread. */
+    /**
+     * Completes when the I/O of the last round has ended; null once the broker stops. Used on any thread. Invariant: one
+     * round at a time moves logs.
+     */
     private final AtomicReference<@Nullable CompletableFuture<Boolean>> moving = new AtomicReference<>(
             CompletableFuture.completedFuture(true));
     private ClusterImage image = ClusterImage.EMPTY;
@@ -73,6 +78,7 @@ final class KeptReplicas {
         this.brokerId = host.node().nodeId();
         this.store = host.store();
         this.io = host.io();
+        this.faults = host.faults();
         this.shard = shard;
         this.shards = shards;
         this.assign = assign;
@@ -187,10 +193,14 @@ final class KeptReplicas {
         ClusterImage target = image;
         Set<String> returning = round.ids().stream().map(target.topics()::topic).filter(Objects::nonNull)
                 .map(TopicImage::name).collect(Collectors.toSet());
+        LOG.debug("Closing the replicas of {} to move their logs; these topics exist: {}", round, returning);
         Countdown open = new Countdown(shards.size(), () -> onIo(() -> {
             CompletableFuture<Boolean> moved = new CompletableFuture<>();
-            if (moving.updateAndGet(last -> last == null ? null : moved) == null)
+            CompletableFuture<Boolean> before = moving.getAndUpdate(last -> last == null ? null : moved);
+            if (before == null)
                 return;
+            if (!before.isDone())
+                throw faults.handleFault("The logs of " + round + " are moved during another round", null);
             moveLogs(round, target);
             moved.complete(true);
             shard.dispatch(() -> endRound(returning), () -> {});
@@ -249,6 +259,7 @@ final class KeptReplicas {
         running = new ChangedTopics();
         boolean isAwaitingReports = !lost.isEmpty();
         store.lostLogs().stream().filter(each -> returned.contains(each.topic())).forEach(lost::add);
+        LOG.debug("Moved the logs of {}; these stay closed until their loss is reported: {}", names, lost);
         if (!isAwaitingReports)
             assignReported();
         names.forEach(assign);

@@ -2,6 +2,7 @@ package io.tidemark.controller.service;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.TextFormat;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
@@ -11,6 +12,8 @@ import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.topic.ChangeDeletedTopic;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A change of a deleted topic as a command, parsed when it is decided.
@@ -18,10 +21,18 @@ import io.tidemark.controller.decision.topic.ChangeDeletedTopic;
  * @param body a {@link DeletedTopicsRequest}
  */
 record ForwardedDeletedTopicChange(ByteString body) implements ControllerCommand<ForwardResponse> {
+    private static final Logger LOG = LoggerFactory.getLogger(ForwardedDeletedTopicChange.class);
+    private static final TextFormat.Printer TEXT = TextFormat.printer().emittingSingleLine(true);
+
     @Override
     public ControllerResult<ForwardResponse> decide(ClusterImage image, DecisionContext context) {
         try {
-            var result = ChangeDeletedTopic.decide(image, DeletedTopicsRequest.parseFrom(body), context);
+            DeletedTopicsRequest request = DeletedTopicsRequest.parseFrom(body);
+            var result = ChangeDeletedTopic.decide(image, request, context);
+            if (LOG.isDebugEnabled())
+                LOG.debug("Decided on a deleted topic with {} records: request [{}], response [{}]",
+                        result.records().size(), TEXT.printToString(request),
+                        TEXT.printToString(result.response()));
             return new ControllerResult<>(result.records(), answered(result.response()));
         } catch (InvalidProtocolBufferException e) {
             return ControllerResult

@@ -40,7 +40,7 @@ public final class KeptLogs {
     private final LogStore store;
     private final LogStore.Setup setup;
     private final Disk disk;
-    /** By topic id and partition number; no inner map is empty. */
+    /** By topic id and partition number; no inner map is empty. Invariant: a log is closed before it is kept. */
     private final Map<Uuid, Map<Integer, KeptLog>> logs = new ConcurrentHashMap<>();
     /** The logs that lacked records at the start. The loss of a deleted topic's log cannot be reported until it returns. */
     private final Set<TopicPartition> lostAtStart = ConcurrentHashMap.newKeySet();
@@ -137,6 +137,8 @@ public final class KeptLogs {
         directory.removeLogs(leaving.keySet().stream().map(TopicIdPartition::topicPartition).toList());
         for (Map.Entry<TopicIdPartition, PartitionLog> each : leaving.entrySet()) {
             TopicIdPartition id = each.getKey();
+            if (!each.getValue().isOffline())
+                throw setup.faultHandler().handleFault(id + " is kept while its log is open", null);
             KeptLog earlier = take(id);
             if (earlier != null)
                 setAside(earlier, "the partition has had another log since");
@@ -162,6 +164,7 @@ public final class KeptLogs {
             }
         }
         KeptOffsets offsets = KeptOffsets.read(disk, log.directory()).with(log, lacksRecords, isClean);
+        LOG.debug("Keeping {} with {}", log.directory(), offsets);
         if (!offsets.equals(KeptOffsets.NONE))
             offsets.write(disk, log.directory());
     }
@@ -242,6 +245,7 @@ public final class KeptLogs {
             offsets.put(each.getKey(), KeptOffsets.read(disk, place));
         }
         disk.syncDirectory(directory.path());
+        LOG.debug("Restoring the kept logs of topic {} in {}: {}", topicId, directory.path(), offsets);
         Map<TopicPartition, PartitionLog> opened = new LogDirectoryLoader(setup, directory).openKept(offsets);
         store.addNew(directory, opened);
         directory.checkpoint();
@@ -264,6 +268,7 @@ public final class KeptLogs {
     public void purge(Uuid topicId, long filesUntilMs) {
         for (KeptLog log : logs.getOrDefault(topicId, Map.of()).values())
             change(log.directory(), () -> {
+                LOG.debug("Purging the kept log {}", log.path());
                 if (disk.exists(log.path()))
                     log.directory().removals().mark(log.path(), log.name().topicPartition(), filesUntilMs,
                             setup.randomness());

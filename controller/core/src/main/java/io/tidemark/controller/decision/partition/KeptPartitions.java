@@ -34,7 +34,8 @@ public final class KeptPartitions {
     }
 
     /**
-     * Returns the events that elect the leaders of a topic, in an epoch above all that it had.
+     * Returns the events that elect the leaders of a topic. Invariant: each partition gets an epoch above all that the
+     * topic had, so that no leader from before the deletion is accepted.
      *
      * @param image in which the topic has just been undeleted
      */
@@ -48,6 +49,9 @@ public final class KeptPartitions {
         PartitionDecisions partitions = new PartitionDecisions(leaderless, context);
         for (int number = 0; number < topic.partitions().size(); number++) {
             PartitionImage was = topic.partitions().get(number);
+            if (was.leaderEpoch() < epoch)
+                throw new IllegalStateException(
+                        topic.name() + "-" + number + " returns in an old leader epoch");
             partitions.decide(topic, number, was, RequestedChange.none(was)).record().ifPresent(records::add);
         }
         return records;

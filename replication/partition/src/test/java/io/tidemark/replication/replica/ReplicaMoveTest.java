@@ -157,6 +157,31 @@ class ReplicaMoveTest {
         }
     }
 
+    /** A coordinator appends its next records in the callback of the last ones. */
+    @Test
+    void aBatchThatIsAppendedFromACallbackAtAnyPointOfAMoveIsKept() {
+        for (int steps = 0; steps < 20; steps++) {
+            it = new MovableReplica().leading().with(1);
+            it.it.shard.run(() -> it.it.partition.moveTo(it.it.store,
+                    new BackgroundCopyThrottle(1, () -> Long.MAX_VALUE, 0), it.directory(B)));
+            for (int i = 0; i < steps && it.move() != null; i++) step();
+            it.it.shard.run(() -> appendThen(() -> appendThen(() -> {})));
+            it.untilMoved();
+            assertThat(it.acknowledged).hasSize(3);
+            isAt(B);
+        }
+    }
+
+    private void appendThen(Runnable next) {
+        ByteBuffer batch = Batches.of(it.it.scheduler.clock().wallMs(), new byte[10]);
+        it.it.partition.append(new ProduceRequest(batch, AppendOrigin.CLIENT, ProduceRequest.ALL, 1_000,
+                ProduceRequest.ANY_EPOCH, result -> {
+                    assertThat(result.error()).isEqualTo(Errors.NONE);
+                    it.noteAcknowledged(batch);
+                    next.run();
+                }));
+    }
+
     private FetchedPartition fetch(long offset, FetchReader reader) {
         FetchedPartition found = it.it.partition
                 .fetch(new PartitionFetch(reader, offset, 1, PartitionFetch.NO_EPOCH, 1000), true);
@@ -166,7 +191,7 @@ class ReplicaMoveTest {
 
     private void step() {
         long before = it.it.scheduler.steps();
-        it.it.scheduler.runUntil("a step", () -> it.it.scheduler.steps() > before, 0, 10);
+        it.it.scheduler.runUntil("a step", () -> it.it.scheduler.steps() > before, 1_000, 10);
     }
 
     @Test

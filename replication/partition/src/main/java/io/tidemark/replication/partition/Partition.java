@@ -1,6 +1,5 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
@@ -123,11 +122,6 @@ public final class Partition {
     /** Whether a job truncates or replaces the log now, so that the registration is not applied yet. */
     public boolean isLogHeld() {
         return jobs.isLogHeld();
-    }
-
-    /** Returns how the disk under its log keeps up with the writers. */
-    public DirectoryWrites disk() {
-        return local.writes();
     }
 
     /** Whether a write to its disk hangs, so that using the log would block the shard. */

@@ -228,7 +228,13 @@ public final class LogRestoration {
 
     /** Removes the damaged end of a closed segment, from {@code position} on; {@code offset} is the next one there. */
     public void cut(Expected expected, int position, long offset) {
-        availability.doOnDisk(() -> find(expected.segment().baseOffset()).truncate(position, offset));
+        availability.doOnDisk(() -> {
+            try {
+                find(expected.segment().baseOffset()).truncate(position, offset);
+            } catch (DamagedLogException earlier) {
+                // The end is removed. The code that reads the records before it reports their damage.
+            }
+        });
     }
 
     /** Accepts that offsets are missing: no replica has records there. */

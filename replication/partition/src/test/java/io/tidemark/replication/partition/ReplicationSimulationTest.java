@@ -39,6 +39,11 @@ class ReplicationSimulationTest {
         Seeds.forEach("replication", 25, 1_000, seed -> new ReplicationSimulation(seed, true).run());
     }
 
+    @Test
+    void aSegmentThatIsShortenedAgainDuringItsRepairLeavesTheReplicaOnline() {
+        new ReplicationSimulation(486, true).run();
+    }
+
     private void run(long seed) {
         ReplicationSimulation simulation = new ReplicationSimulation(seed);
         simulation.run();

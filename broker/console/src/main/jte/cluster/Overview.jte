@@ -10,8 +10,8 @@
     @for(var broker : view.own().brokers())
       <div><dt>Broker ${broker.id()}</dt><dd>@template.cluster.availability(view.own().isAvailable(broker.id()))</dd></div>
     @endfor
-    @template.ui.stat("Replicas", Formats.number(view.own().status().getPlacementsList().stream().mapToLong(each -> each.getReplicas()).sum()))
-    @template.ui.stat("Partitions out of sync", Formats.number(view.own().status().getTroubledPartitionCount()))
+    @template.ui.stat("Replicas", Formats.number(view.own().balance().getPlacementsList().stream().mapToLong(each -> each.getReplicas()).sum()))
+    @template.ui.stat("Partitions out of sync", Formats.number(view.own().trouble().getTroubledPartitionCount()))
   </dl>
   @if(view.hasChanged())<span hx-get="overview-health" hx-trigger="load" hx-target="#health" hx-swap="outerHTML" hx-sync="#health:replace"></span>@endif
 `)

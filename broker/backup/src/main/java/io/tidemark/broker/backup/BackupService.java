@@ -18,11 +18,11 @@ import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.text.Printable;
 import io.tidemark.replication.objectstore.LazyStore;
 import io.tidemark.replication.s3.ObjectStores;
@@ -65,7 +65,7 @@ public final class BackupService implements BrokerService {
         return List.of(
                 operation(isQuery,
                         OperationRule.<BackupRequest>onCluster(AclOperation.DESCRIBE)
-                                .showing(BackupService::withoutHiddenTopics),
+                                .showing(BackupPart.class, BackupService::withoutHiddenTopics),
                         OperationAudit.none()),
                 operation(isStep,
                         OperationRule.<BackupRequest>onCluster(AclOperation.CLUSTER_ACTION).showingAll(),
@@ -83,8 +83,8 @@ public final class BackupService implements BrokerService {
     }
 
     /** Of a status or a list, only the problem and the unfinished restores may name a topic. */
-    private static NodeStatusResponse withoutHiddenTopics(VisibleStatus visible, NodeStatusResponse result) {
-        NodeStatusResponse.Builder shown = result.toBuilder();
+    private static BackupPart withoutHiddenTopics(VisibleStatus visible, BackupPart result) {
+        BackupPart.Builder shown = result.toBuilder();
         if (visible.namesHiddenTopic(result.getBackup().getStatus().getProblem()))
             shown.getBackupBuilder().getStatusBuilder().setProblem(VisibleStatus.WITHHELD);
         if (result.getBackup().getStatus().hasRestores())
@@ -103,10 +103,8 @@ public final class BackupService implements BrokerService {
     }
 
     private void handle(OperationCall<BackupRequest> call) {
-        Consumer<BackupResponse> respond = response -> {
-            call.result().setBackup(response);
-            call.complete();
-        };
+        Consumer<BackupResponse> respond = response -> call
+                .complete(BackupPart.newBuilder().setBackup(response));
         if (jobs.isEmpty())
             respond.accept(JobQueue.failure(
                     new IOException("Backups are off: set backup.url on all brokers, and restart them.")));

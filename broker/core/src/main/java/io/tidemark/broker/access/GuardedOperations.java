@@ -1,5 +1,6 @@
 package io.tidemark.broker.access;
 
+import com.google.protobuf.Message;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
@@ -68,12 +69,11 @@ record GuardedOperations(NodeOperations operations, Supplier<ClusterImage> image
         rule.events().apply(requested.arguments()).forEach(each -> audit.did(client, each, rule.period()));
     }
 
-    private ApiMessage response(Admission admission, NodeStatusResponse own,
-            List<NodeStatusResponse> results) {
+    private ApiMessage response(Admission admission, NodeStatusResponse own, List<List<Message>> results) {
         VisibleStatus visible = new VisibleStatus(admission.client(), images.get().topics());
         return NodeOperations.join(ownStatus(admission, own), IntStream.range(0, results.size()).mapToObj(
-                i -> admission.permitted().get(i).operation().accessRule().visible().apply(visible,
-                        results.get(i)))
+                i -> results.get(i).stream().map(part -> admission.permitted().get(i).operation().accessRule()
+                        .visible().apply(visible, part)).toList())
                 .toList());
     }
 

@@ -1,9 +1,11 @@
 package io.tidemark.broker.operation;
 
 import io.tidemark.common.status.NodeStatusRequest;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * An operation of NodeStatus, with all that the broker needs to know about it. Its rules and its handler get only its
@@ -16,10 +18,22 @@ import java.util.function.Predicate;
 public record NodeOperation<Q>(Predicate<NodeStatusRequest> isRequested,
         Function<NodeStatusRequest, Q> arguments, OperationRule<Q> accessRule, OperationAudit<Q> auditRule,
         Consumer<OperationCall<Q>> handler) {
-    /** Returns an operation without arguments. */
+    /** Returns an operation without arguments. It needs Describe on the cluster, and is not audited. */
     public static NodeOperation<Boolean> ofFlag(Predicate<NodeStatusRequest> flag,
-            OperationRule<Boolean> accessRule, OperationAudit<Boolean> auditRule,
             Consumer<OperationCall<Boolean>> handler) {
-        return new NodeOperation<>(flag, flag::test, accessRule, auditRule, handler);
+        return new NodeOperation<>(flag, flag::test, OperationRule.onCluster(AclOperation.DESCRIBE),
+                OperationAudit.none(), handler);
+    }
+
+    /** Returns such an operation that adds to the status of the cluster. */
+    public static NodeOperation<Boolean> ofCluster(Consumer<OperationCall<Boolean>> handler) {
+        return ofFlag(NodeStatusRequest::getIncludeCluster, handler);
+    }
+
+    /** Returns such an operation with the request's topics as its arguments. */
+    public static NodeOperation<List<String>> ofTopics(Predicate<NodeStatusRequest> isRequested,
+            Consumer<OperationCall<List<String>>> handler) {
+        return new NodeOperation<>(isRequested, NodeStatusRequest::getTopicsList,
+                OperationRule.ofTopics(AclOperation.DESCRIBE), OperationAudit.none(), handler);
     }
 }

@@ -1,11 +1,13 @@
 package io.tidemark.broker.operation;
 
+import com.google.protobuf.Message;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.wire.NodeStatusBody;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +30,8 @@ public record NodeOperations(Supplier<NodeStatusResponse> ownStatus, List<NodeOp
             return new Requested<>(operation, operation.arguments().apply(request));
         }
 
-        void run(ClientConnection connection, Consumer<Optional<NodeStatusResponse>> done) {
-            operation.handler()
-                    .accept(new OperationCall<>(connection, arguments, NodeStatusResponse.newBuilder(),
-                            done));
+        void run(ClientConnection connection, Consumer<Optional<List<Message>>> done) {
+            operation.handler().accept(new OperationCall<>(connection, arguments, done));
         }
     }
 
@@ -53,8 +53,8 @@ public record NodeOperations(Supplier<NodeStatusResponse> ownStatus, List<NodeOp
      * @param done otherwise gets their results in the same order, on any thread
      */
     public static void run(ClientConnection connection, List<Requested<?>> requested, Responder<?> responder,
-            Consumer<List<NodeStatusResponse>> done) {
-        FanOut.<Requested<?>, Optional<NodeStatusResponse>>run(requested,
+            Consumer<List<List<Message>>> done) {
+        FanOut.<Requested<?>, Optional<List<Message>>>run(requested,
                 (each, result) -> each.run(connection, result), results -> {
                     if (results.stream().allMatch(Optional::isPresent))
                         done.accept(results.stream().map(Optional::orElseThrow).toList());
@@ -63,9 +63,10 @@ public record NodeOperations(Supplier<NodeStatusResponse> ownStatus, List<NodeOp
                 });
     }
 
-    public static ApiMessage join(NodeStatusResponse own, List<NodeStatusResponse> results) {
-        NodeStatusResponse.Builder response = own.toBuilder();
-        results.forEach(response::mergeFrom);
-        return new NodeStatusBody(response.build());
+    public static ApiMessage join(NodeStatusResponse own, List<List<Message>> results) {
+        StatusParts response = StatusParts.EMPTY.with(own);
+        for (Message part : results.stream().flatMap(List::stream).toList())
+            response = response.with(part);
+        return new NodeStatusBody(response.all());
     }
 }

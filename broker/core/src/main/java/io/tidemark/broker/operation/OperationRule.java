@@ -1,8 +1,8 @@
 package io.tidemark.broker.operation;
 
+import com.google.protobuf.Message;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -15,11 +15,10 @@ import org.apache.kafka.common.resource.ResourceType;
  * @param <Q> the arguments
  * @param requiredRights returns the rights that a client needs; a refusal names the first one that it lacks
  * @param permitted returns the arguments for the handler, without those that the client may not use
- * @param visible returns what the client may see of the result
+ * @param visible returns what the client may see of a part of the result
  */
 public record OperationRule<Q>(BiFunction<Q, ClientAccess, List<AccessRight>> requiredRights,
-        BiFunction<Q, ClientAccess, Q> permitted,
-        BiFunction<VisibleStatus, NodeStatusResponse, NodeStatusResponse> visible) {
+        BiFunction<Q, ClientAccess, Q> permitted, BiFunction<VisibleStatus, Message, Message> visible) {
     /** Replaces a hidden topic, since an empty list stands for all topics. */
     private static final String NO_TOPIC = "";
 
@@ -45,12 +44,13 @@ public record OperationRule<Q>(BiFunction<Q, ClientAccess, List<AccessRight>> re
         return new OperationRule<>(requiredRights, arguments, visible);
     }
 
-    public OperationRule<Q> showing(
-            BiFunction<VisibleStatus, NodeStatusResponse, NodeStatusResponse> result) {
-        return new OperationRule<>(requiredRights, permitted, result);
+    public <P extends Message> OperationRule<Q> showing(Class<P> type, BiFunction<VisibleStatus, P, P> own) {
+        return new OperationRule<>(requiredRights, permitted,
+                (status, part) -> type.isInstance(part) ? own.apply(status, type.cast(part))
+                        : status.of(part));
     }
 
     public OperationRule<Q> showingAll() {
-        return showing((_, result) -> result);
+        return new OperationRule<>(requiredRights, permitted, (_, part) -> part);
     }
 }

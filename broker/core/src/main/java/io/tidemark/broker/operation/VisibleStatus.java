@@ -4,7 +4,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.metadata.image.TopicsImage;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -31,8 +30,9 @@ public record VisibleStatus(ClientAccess client, TopicsImage topics) {
     private static final Pattern WORD = Pattern.compile("[a-zA-Z0-9]+|[._-]");
     private static final int MAX_NAME_CHARS = 249;
 
-    public NodeStatusResponse of(NodeStatusResponse complete) {
-        return (NodeStatusResponse) filter(complete);
+    @SuppressWarnings("unchecked")
+    public <P extends Message> P of(P part) {
+        return (P) filter(part);
     }
 
     public boolean mayDescribe(String topic) {

@@ -11,6 +11,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.ScrubRequest;
 import io.tidemark.common.status.ScrubStatus;
 import io.tidemark.replication.repair.ScrubProgress;
@@ -71,12 +72,10 @@ public final class RequestedScrubs {
                         (_, client) -> client.mayOnCluster(AclOperation.CLUSTER_ACTION) ? List.of(describe)
                                 : List.of(AccessRight.onCluster(AclOperation.ALTER), describe)),
                 OperationAudit.each(this::auditEvents), call -> progress(call.arguments(), status -> {
-                    if (status == null) {
+                    if (status == null)
                         call.closeConnection();
-                        return;
-                    }
-                    call.result().setScrub(status);
-                    call.complete();
+                    else
+                        call.complete(ScrubPart.newBuilder().setScrub(status));
                 }));
     }
 

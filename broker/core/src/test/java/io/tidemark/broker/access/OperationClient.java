@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.wire.NodeStatusBody;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -26,23 +27,24 @@ public final class OperationClient {
     }
 
     /** Asks a service for its part of the cluster's status, without access control. */
-    public static void askAboutCluster(BrokerService service, Consumer<NodeStatusResponse> done) {
+    public static void askAboutCluster(BrokerService service, Consumer<StatusParts> done) {
         NodeOperations operations = new NodeOperations(NodeStatusResponse::getDefaultInstance,
                 service.operations());
         OperationCall<?> call = client(done);
         NodeOperations.run(call.connection(),
                 operations.requestedBy(NodeStatusRequest.newBuilder().setIncludeCluster(true).build()), call,
-                results -> results.forEach(done));
+                results -> call.respond((NodeStatusBody) NodeOperations
+                        .join(NodeStatusResponse.getDefaultInstance(), results)));
     }
 
-    private static OperationCall<?> client(Consumer<NodeStatusResponse> done) {
-        return new OperationCall<>(SimulatedClient.connection(), true, NodeStatusResponse.newBuilder(),
-                response -> done.accept(response.orElseThrow()));
+    private static OperationCall<?> client(Consumer<StatusParts> done) {
+        return new OperationCall<>(SimulatedClient.connection(), true,
+                response -> done.accept(new StatusParts(response.orElseThrow())));
     }
 
     /** Returns the response for an anonymous client with exactly these rights. */
-    public NodeStatusResponse ask(NodeStatusRequest request, AccessRight... rights) {
-        List<NodeStatusResponse> responses = new ArrayList<>();
+    public StatusParts ask(NodeStatusRequest request, AccessRight... rights) {
+        List<StatusParts> responses = new ArrayList<>();
         OperationCall<?> call = client(responses::add);
         guarded.run(call.connection(),
                 guarded.admit(TestAccess.of(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(),

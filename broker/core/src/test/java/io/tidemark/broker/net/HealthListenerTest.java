@@ -48,7 +48,8 @@ class HealthListenerTest {
         public void onNodeStatus(ClientConnection connection, NodeStatusRequest request,
                 Responder<ApiMessage> responder) {
             requests.add(request);
-            responder.respond(new NodeStatusBody(NodeStatusResponse.newBuilder().setReady(true).build()));
+            responder.respond(
+                    new NodeStatusBody(List.of(NodeStatusResponse.newBuilder().setReady(true).build())));
         }
 
         @Override

@@ -116,9 +116,9 @@ final class TestNetwork implements AutoCloseable {
             @Override
             public void onNodeStatus(ClientConnection connection, NodeStatusRequest request,
                     Responder<ApiMessage> responder) {
-                responder.respond(new NodeStatusBody(
+                responder.respond(new NodeStatusBody(List.of(
                         NodeStatusResponse.newBuilder().addAllNotReadyBecause(request.getTopicsList())
-                                .build()));
+                                .build())));
             }
 
             @Override

@@ -14,6 +14,7 @@ import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirrorFinding;
+import io.tidemark.common.mirror.MirrorPart;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.status.NodeStatusApi;
@@ -31,9 +32,8 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
     /** Returns the rule of a description. */
     static OperationRule<MirrorRequest> toDescribe(Supplier<ClusterImage> images) {
         return OperationRule.<MirrorRequest>onCluster(AclOperation.DESCRIBE)
-                .showing((visible, result) -> result.toBuilder()
-                        .setMirror(new MirrorAccess(visible, images.get().mirrors())
-                                .described(result.getMirror()))
+                .showing(MirrorPart.class, (visible, part) -> part.toBuilder().setMirror(
+                        new MirrorAccess(visible, images.get().mirrors()).described(part.getMirror()))
                         .build());
     }
 

@@ -12,6 +12,7 @@ import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.mirror.MirrorPart;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.port.FaultHandler;
@@ -89,10 +90,7 @@ public final class MirrorService implements BrokerService {
     }
 
     private void handle(OperationCall<MirrorRequest> call) {
-        Consumer<MirrorResponse> respond = result -> {
-            call.result().setMirror(result);
-            call.complete();
-        };
+        Consumer<MirrorResponse> respond = result -> call.complete(MirrorPart.newBuilder().setMirror(result));
         MirrorRequest wanted = call.arguments();
         if (wanted.hasDescribe() && wanted.getName().isEmpty()
                 && broker.images().get().mirrors().all().isEmpty())

@@ -2,8 +2,6 @@ package io.tidemark.broker.registry;
 
 import io.tidemark.broker.http.HttpApplication;
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.registry.api.RegistryApplication;
 import io.tidemark.broker.registry.resolve.ParsedSchemas;
@@ -21,9 +19,8 @@ import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.common.schema.parse.SchemaParser;
-import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.RegistryPart;
 import java.util.List;
-import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * Joins the schema registry to a broker. It has no thread and no connection until the HTTP listener or a topic with
@@ -86,12 +83,8 @@ public final class RegistryService implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
-                OperationRule.onCluster(AclOperation.DESCRIBE),
-                OperationAudit.none(), call -> {
-                    call.result().addAllRegistryProblems(StoreProblems.of(store, log));
-                    call.complete();
-                }));
+        return List.of(NodeOperation.ofCluster(call -> call
+                .complete(RegistryPart.newBuilder().addAllRegistryProblems(StoreProblems.of(store, log)))));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScanResponse;
+import io.tidemark.common.status.SearchPart;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -72,10 +73,8 @@ public final class SearchService implements BrokerService {
     /** Runs one step of a connection at a time, which bounds the responses that it does not read. */
     private void scan(OperationCall<ScanRequest> call) {
         ClientConnection connection = call.connection();
-        Consumer<ScanResponse> respond = connection.hold(call, scan -> {
-            call.result().setScan(scan);
-            call.complete();
-        });
+        Consumer<ScanResponse> respond = connection.hold(call,
+                scan -> call.complete(SearchPart.newBuilder().setScan(scan)));
         try {
             pool.execute(() -> {
                 ScanResponse response = step(call.arguments(), connection.principal());

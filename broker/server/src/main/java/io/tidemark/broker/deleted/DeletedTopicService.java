@@ -19,6 +19,7 @@ import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.common.status.DeletedTopicDescription;
+import io.tidemark.common.status.DeletedTopicsPart;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.status.NodeStatusRequest;
@@ -93,10 +94,8 @@ public final class DeletedTopicService implements BrokerService {
     }
 
     private void handle(OperationCall<DeletedTopicsRequest> call) {
-        Consumer<DeletedTopicsResponse> respond = result -> {
-            call.result().setDeletedTopics(result);
-            call.complete();
-        };
+        Consumer<DeletedTopicsResponse> respond = result -> call
+                .complete(DeletedTopicsPart.newBuilder().setDeletedTopics(result));
         try {
             broker.io().execute(() -> handle(call.arguments(), broker.images().get(), respond));
         } catch (RejectedExecutionException busy) {

@@ -4,14 +4,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.status.SlowDisks;
+import io.tidemark.common.status.SlowDisksPart;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * Adds the slow disks of all nodes to the status, and what the active controller decides about stalled leaders.
@@ -68,13 +65,10 @@ public final class SlowDiskExchange implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
-                OperationRule.onCluster(AclOperation.DESCRIBE),
-                OperationAudit.none(), call -> shard.dispatch(() -> exchange(disks -> {
-                    call.result().addAllSlowDisks(disks.getDisksList())
-                            .addAllStallVerdicts(disks.getVerdictsList());
-                    call.complete();
-                }), call::complete)));
+        return List.of(NodeOperation.ofCluster(call -> shard.dispatch(
+                () -> exchange(disks -> call.complete(SlowDisksPart.newBuilder()
+                        .addAllSlowDisks(disks.getDisksList()).addAllStallVerdicts(disks.getVerdictsList()))),
+                () -> call.complete(SlowDisksPart.newBuilder()))));
     }
 
     private void exchange(Consumer<SlowDisks> done) {

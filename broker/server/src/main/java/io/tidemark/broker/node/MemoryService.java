@@ -1,8 +1,6 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metrics.MetricFamily;
@@ -14,14 +12,12 @@ import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StateKind;
-import io.tidemark.common.status.BudgetUse;
 import io.tidemark.common.status.NodeStatusApi;
-import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.ResourcesPart;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,14 +132,13 @@ final class MemoryService implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
-                OperationRule.onCluster(AclOperation.DESCRIBE),
-                OperationAudit.none(), call -> {
-                    budgets.forEach(each -> call.result().addBudgets(BudgetUse.newBuilder()
-                            .setDescription(each.kind.description()).setKey(each.key())
-                            .setUsedBytes(each.budget.usedBytes()).setLimitBytes(each.budget.limitBytes())
-                            .setRefusing(each.isRefusing(clock.monotonicNanos()))));
-                    call.complete();
-                }));
+        return List.of(NodeOperation.ofCluster(call -> {
+            ResourcesPart.Builder part = ResourcesPart.newBuilder();
+            budgets.forEach(each -> part.addBudgetsBuilder().setDescription(each.kind.description())
+                    .setKey(each.key()).setUsedBytes(each.budget.usedBytes())
+                    .setLimitBytes(each.budget.limitBytes())
+                    .setRefusing(each.isRefusing(clock.monotonicNanos())));
+            call.complete(part);
+        }));
     }
 }

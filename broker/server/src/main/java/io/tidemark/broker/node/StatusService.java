@@ -2,9 +2,7 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.catalog.RemoteStorage;
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.repair.RequestedScrubs;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.ClusterStatus;
@@ -13,11 +11,14 @@ import io.tidemark.broker.status.OwnStatus;
 import io.tidemark.broker.status.TierStatuses;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.LogDirectoryDisk;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ResourcesPart;
+import io.tidemark.common.status.ScrubPart;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.space.DiskStatus;
 import java.util.ArrayList;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
 
 /** Describes the node, its replicas and the cluster as the node sees it. */
 final class StatusService implements BrokerService {
@@ -71,21 +71,16 @@ final class StatusService implements BrokerService {
     @Override
     public List<NodeOperation<?>> operations() {
         Clock clock = context.environment().clock();
-        OperationRule<List<String>> ofTopics = OperationRule.ofTopics(AclOperation.DESCRIBE);
         List<NodeOperation<?>> operations = new ArrayList<>(List.of(
                 new RequestedScrubs(context.metadataShard(), clock, replicas.host()).operation(),
-                new NodeOperation<>(NodeStatusRequest::getIncludeCluster, NodeStatusRequest::getTopicsList,
-                        ofTopics,
-                        OperationAudit.none(),
-                        call -> cluster.addTo(call.result(), call.arguments(), call::complete,
-                                call::closeConnection)),
-                new NodeOperation<>(request -> request.getIncludeCluster() || request.hasScrub(),
-                        NodeStatusRequest::getTopicsList, ofTopics, OperationAudit.none(), this::listDamage),
-                NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
-                        OperationRule.onCluster(AclOperation.DESCRIBE),
-                        OperationAudit.none(), this::describeResources),
+                NodeOperation.ofTopics(NodeStatusRequest::getIncludeCluster,
+                        call -> cluster.describe(call.arguments(), call::complete, call::closeConnection)),
+                NodeOperation.ofTopics(request -> request.getIncludeCluster() || request.hasScrub(),
+                        this::listDamage),
+                NodeOperation.ofCluster(this::describeResources),
+                NodeOperation.ofCluster(call -> call.complete(
+                        BalancePart.newBuilder().setAutomaticBalance(replicas.loadReporter().status()))),
                 NodeOperation.ofFlag(request -> request.getIncludeCluster() || request.getIncludePlacements(),
-                        OperationRule.onCluster(AclOperation.DESCRIBE), OperationAudit.none(),
                         this::listPlacements)));
         operations.addAll(new TierStatuses(replicas.host(),
                 replicas.remoteStorage().map(RemoteStorage::health).orElse(null),
@@ -102,16 +97,13 @@ final class StatusService implements BrokerService {
                 .sorted(Comparator.comparing(DamagedReplica::getTopic)
                         .thenComparingInt(DamagedReplica::getPartition))
                 .toList();
-        call.result().setDamagedReplicaCount(found.size())
-                .addAllDamagedReplicas(
-                        found.subList(0, Math.min(found.size(), NodeStatusApi.MAX_PARTITIONS)));
-        call.complete();
+        call.complete(ScrubPart.newBuilder().setDamagedReplicaCount(found.size()).addAllDamagedReplicas(
+                found.subList(0, Math.min(found.size(), NodeStatusApi.MAX_PARTITIONS))));
     }
 
-    /** Describes the automatic balance, the disks as they were last looked up, and the certificates that expire soon. */
+    /** Describes the disks as they were last looked up, and the certificates that expire soon. */
     private void describeResources(OperationCall<?> call) {
-        NodeStatusResponse.Builder result = call.result()
-                .setAutomaticBalance(replicas.loadReporter().status());
+        ResourcesPart.Builder result = ResourcesPart.newBuilder();
         for (LogDirectory each : context.store().directories()) {
             DiskStatus status = each.space().status();
             if (status != null && each.failure() == null)
@@ -121,7 +113,7 @@ final class StatusService implements BrokerService {
         context.tls().expiries().stream().filter(each -> each.isNear(nowMs))
                 .forEach(each -> result.addExpiringCertificatesBuilder().setListener(each.listener())
                         .setSubject(each.subject()).setExpiresInMs(each.expiresAtMs() - nowMs));
-        call.complete();
+        call.complete(result);
     }
 
     private static LogDirectoryDisk describe(String directory, DiskStatus status) {
@@ -134,7 +126,7 @@ final class StatusService implements BrokerService {
     }
 
     private void listPlacements(OperationCall<?> call) {
-        call.result().addAllPlacements(replicas.cordon().placements(context.images().get()));
-        call.complete();
+        call.complete(BalancePart.newBuilder()
+                .addAllPlacements(replicas.cordon().placements(context.images().get())));
     }
 }

@@ -1,9 +1,6 @@
 package io.tidemark.broker.recovery;
 
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
-import io.tidemark.broker.operation.OperationCall;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -12,11 +9,10 @@ import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
-import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.RecoveryPart;
 import io.tidemark.replication.directory.LogStore;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AclOperation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,17 +37,14 @@ public record RecoveryStatus(MetadataCache images, LogStore store) implements Br
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
-                OperationRule.onCluster(AclOperation.DESCRIBE), OperationAudit.none(), this::describe));
+        return List.of(NodeOperation.ofCluster(call -> call.complete(describe(images.get()))));
     }
 
-    private void describe(OperationCall<Boolean> call) {
-        ClusterImage image = images.get();
-        if (QuorumRecovery.isUnconfirmed(image))
-            call.result().setRecoveryUnconfirmed(true).setUnassignedLogs(
-                    (int) store.partitions().stream().filter(each -> !isAssigned(each, image.topics()))
-                            .count());
-        call.complete();
+    private RecoveryPart.Builder describe(ClusterImage image) {
+        if (!QuorumRecovery.isUnconfirmed(image))
+            return RecoveryPart.newBuilder();
+        return RecoveryPart.newBuilder().setRecoveryUnconfirmed(true).setUnassignedLogs(
+                (int) store.partitions().stream().filter(each -> !isAssigned(each, image.topics())).count());
     }
 
     private boolean isAssigned(TopicPartition log, TopicsImage topics) {

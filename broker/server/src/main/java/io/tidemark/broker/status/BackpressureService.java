@@ -11,7 +11,7 @@ import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.status.HeldBackPartition;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.WritersPart;
 import io.tidemark.replication.flow.BackpressureView;
 import io.tidemark.replication.flow.WaitCause;
 import io.tidemark.replication.partition.Partition;
@@ -33,13 +33,14 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
     public List<NodeOperation<?>> operations() {
         return List.of(
                 new NodeOperation<>(NodeStatusRequest::getIncludeCluster, NodeStatusRequest::getTopicsList,
-                        OperationRule.ofTopics(AclOperation.DESCRIBE).showing(BackpressureService::visible),
+                        OperationRule.ofTopics(AclOperation.DESCRIBE)
+                                .showing(WritersPart.class, BackpressureService::visible),
                         OperationAudit.none(), this::list));
     }
 
     /** A writer is named only to those who may list clients. */
-    private static NodeStatusResponse visible(VisibleStatus visible, NodeStatusResponse result) {
-        NodeStatusResponse.Builder rest = visible.of(result).toBuilder();
+    private static WritersPart visible(VisibleStatus visible, WritersPart result) {
+        WritersPart.Builder rest = visible.of(result).toBuilder();
         if (rest.getHeldBackPartitionsCount() > 0
                 && !visible.client().mayOnCluster(AclOperation.DESCRIBE_CONFIGS))
             rest.getHeldBackPartitionsBuilderList()
@@ -49,12 +50,10 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
 
     private void list(OperationCall<List<String>> call) {
         Set<String> topics = Set.copyOf(call.arguments());
-        replicas.collect(shard -> read(shard, topics), all -> {
-            call.result().addAllHeldBackPartitions(all.stream()
-                    .sorted(Comparator.comparingLong(HeldBackPartition::getUnreplicatedBytes).reversed())
-                    .limit(NodeStatusApi.MAX_PARTITIONS).toList());
-            call.complete();
-        });
+        replicas.collect(shard -> read(shard, topics), all -> call.complete(WritersPart.newBuilder()
+                .addAllHeldBackPartitions(all.stream()
+                        .sorted(Comparator.comparingLong(HeldBackPartition::getUnreplicatedBytes).reversed())
+                        .limit(NodeStatusApi.MAX_PARTITIONS).toList())));
     }
 
     private static List<HeldBackPartition> read(ShardReplicas shard, Set<String> topics) {

@@ -20,11 +20,11 @@ import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.status.ClientName;
 import io.tidemark.common.status.ClientOrder;
+import io.tidemark.common.status.ClientsPart;
 import io.tidemark.common.status.ClientsRequest;
 import io.tidemark.common.status.ClientsResponse;
 import io.tidemark.common.status.ConnectionStatus;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.RefusedRequest;
 import io.tidemark.common.status.TopicClient;
 import java.util.Comparator;
@@ -75,12 +75,12 @@ public final class ClientsService implements BrokerService {
     public List<NodeOperation<?>> operations() {
         return List.of(new NodeOperation<>(NodeStatusRequest::hasClients, NodeStatusRequest::getClients,
                 OperationRule.<ClientsRequest>requiring((request, _) -> requiredRights(request))
-                        .showing(ClientsService::visible),
+                        .showing(ClientsPart.class, ClientsService::visible),
                 OperationAudit.none(), call -> {
                     try {
                         pool.execute(() -> list(call));
                     } catch (RejectedExecutionException _) {
-                        call.complete();
+                        call.complete(ClientsPart.newBuilder());
                     }
                 }));
     }
@@ -94,10 +94,10 @@ public final class ClientsService implements BrokerService {
     }
 
     /** Clients choose their other texts, and could probe for topics if those were withheld. */
-    private static NodeStatusResponse visible(VisibleStatus visible, NodeStatusResponse result) {
+    private static ClientsPart visible(VisibleStatus visible, ClientsPart result) {
         if (!result.hasClients())
             return result;
-        NodeStatusResponse.Builder rest = result.toBuilder();
+        ClientsPart.Builder rest = result.toBuilder();
         for (ConnectionStatus.Builder each : rest.getClientsBuilder().getConnectionsBuilderList()) {
             RefusedRequest refusal = each.getRefusal();
             if (each.hasRefusal() && !visible.client().may(AclOperation.DESCRIBE,
@@ -110,13 +110,14 @@ public final class ClientsService implements BrokerService {
     private void list(OperationCall<ClientsRequest> call) {
         ClientsRequest request = call.arguments();
         String filter = request.getFilter().toLowerCase(Locale.ROOT);
+        ClientsPart.Builder part = ClientsPart.newBuilder();
         try {
-            call.result().setClients(request.getTopic().isEmpty() ? connections(request, filter)
+            part.setClients(request.getTopic().isEmpty() ? connections(request, filter)
                     : ofTopic(request.getTopic(), filter));
         } catch (InterruptedException | ValuesUnavailableException | RejectedExecutionException _) {
             // The requester reports that this broker's part is missing.
         }
-        call.complete();
+        call.complete(part);
     }
 
     private ClientsResponse connections(ClientsRequest request, String filter) throws InterruptedException {

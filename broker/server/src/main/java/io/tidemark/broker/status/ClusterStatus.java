@@ -14,8 +14,8 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.NodeStatusApi;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.TroublePart;
 import io.tidemark.common.status.TroubledPartition;
 import io.tidemark.common.status.UnavailableBroker;
 import io.tidemark.replication.partition.Partition;
@@ -30,10 +30,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
- * Describes the brokers and partitions in trouble. Owned by the shard that applies the metadata, except {@link #addTo},
+ * Describes the brokers and partitions in trouble. Owned by the shard that applies the metadata, except {@link #describe},
  * which any thread may call.
  */
 public final class ClusterStatus {
@@ -71,17 +72,16 @@ public final class ClusterStatus {
     }
 
     /**
-     * Adds the state of the cluster to a response.
+     * Describes the state of the cluster.
      *
      * @param topics the names of the topics that are wanted; all if empty
-     * @param done called on any thread when the response is complete
+     * @param done called on any thread with the result
      * @param failed called instead when the node is overloaded or has stopped
      */
-    public void addTo(NodeStatusResponse.Builder response, Collection<String> topics, Runnable done,
-            Runnable failed) {
+    public void describe(Collection<String> topics, Consumer<TroublePart.Builder> done, Runnable failed) {
         shard.dispatch(() -> step(
                 new TroubleScan(trouble(), wanted(images.get(), topics), NodeStatusApi.MAX_PARTITIONS),
-                response, done, failed), failed);
+                done, failed), failed);
     }
 
     /**
@@ -99,22 +99,23 @@ public final class ClusterStatus {
                         .iterator();
     }
 
-    private void step(TroubleScan scan, NodeStatusResponse.Builder response, Runnable done, Runnable failed) {
+    private void step(TroubleScan scan, Consumer<TroublePart.Builder> done, Runnable failed) {
         if (scan.step()) {
-            describe(scan, response, done);
+            describe(scan, done);
             return;
         }
         try {
-            shard.execute(() -> step(scan, response, done, failed));
+            shard.execute(() -> step(scan, done, failed));
         } catch (RejectedExecutionException overloaded) {
             failed.run();
         }
     }
 
     /** Describes what the scan has found, as far as the newest metadata still has it. */
-    private void describe(TroubleScan scan, NodeStatusResponse.Builder response, Runnable done) {
+    private void describe(TroubleScan scan, Consumer<TroublePart.Builder> done) {
         ClusterImage image = images.get();
         PartitionTrouble trouble = scan.trouble();
+        TroublePart.Builder response = TroublePart.newBuilder();
         for (BrokerImage broker : image.brokers().all()) {
             if (ProblemTimes.isUnavailable(broker) || trouble.silentBrokers().containsKey(broker.id()))
                 response.addUnavailableBrokers(describe(broker, trouble));
@@ -134,7 +135,7 @@ public final class ClusterStatus {
         response.setTroubledPartitionCount(scan.count() - scan.found().size() + all.size());
         addLeadersView(ledHere, () -> {
             all.forEach(each -> response.addTroubledPartitions(each.status()));
-            done.run();
+            done.accept(response);
         });
     }
 

@@ -11,6 +11,7 @@ import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.HostedLogs;
+import io.tidemark.common.status.HostedLogsPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.LeaderTiering;
@@ -40,10 +41,8 @@ public record HostedLogService(ReplicaHost replicas, MetadataCache images) imple
         Map<ShardReplicas, List<TopicIdPartition>> wanted = call.arguments().stream().distinct()
                 .flatMap(this::partitions).limit(MAX_LOGS)
                 .collect(Collectors.groupingBy(each -> replicas.of(each.topicPartition())));
-        replicas.collect(shard -> read(shard, wanted.getOrDefault(shard, List.of())), all -> {
-            call.result().setHostedLogs(HostedLogs.newBuilder().addAllLogs(all));
-            call.complete();
-        });
+        replicas.collect(shard -> read(shard, wanted.getOrDefault(shard, List.of())), all -> call.complete(
+                HostedLogsPart.newBuilder().setHostedLogs(HostedLogs.newBuilder().addAllLogs(all))));
     }
 
     private Stream<TopicIdPartition> partitions(String name) {

@@ -1,16 +1,13 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.status.InternalTopicStatus;
-import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.InternalTopicsPart;
 import java.util.List;
-import org.apache.kafka.common.acl.AclOperation;
 
 /** Reports the replication factors that this broker sets for internal topics, and those that it could not create. */
 public final class InternalTopicService implements BrokerService {
@@ -27,11 +24,8 @@ public final class InternalTopicService implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeCluster,
-                OperationRule.onCluster(AclOperation.DESCRIBE), OperationAudit.none(), call -> {
-                    InternalTopics.NAMES.forEach(each -> call.result().addInternalTopics(describe(each)));
-                    call.complete();
-                }));
+        return List.of(NodeOperation.ofCluster(call -> call.complete(InternalTopicsPart.newBuilder()
+                .addAllInternalTopics(InternalTopics.NAMES.stream().map(this::describe).toList()))));
     }
 
     private InternalTopicStatus describe(String topic) {

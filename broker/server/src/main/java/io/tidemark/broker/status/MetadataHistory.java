@@ -1,19 +1,18 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.ClusterEvent;
+import io.tidemark.common.status.HistoryPart;
+import io.tidemark.common.status.MetadataEvents;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.TopicEvent;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import org.apache.kafka.common.acl.AclOperation;
 
 /** Keeps the recent changes of the metadata. Written by the shard that applies them; read on any thread. */
 public final class MetadataHistory implements BrokerService {
@@ -63,11 +62,7 @@ public final class MetadataHistory implements BrokerService {
     @Override
     public List<NodeOperation<?>> operations() {
         return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeEvents,
-                OperationRule.onCluster(AclOperation.DESCRIBE),
-                OperationAudit.none(), call -> {
-                    call.result().getEventsBuilder().addAllOfCluster(List.copyOf(ofCluster))
-                            .addAllOfTopics(List.copyOf(ofTopics));
-                    call.complete();
-                }));
+                call -> call.complete(HistoryPart.newBuilder().setEvents(MetadataEvents.newBuilder()
+                        .addAllOfCluster(List.copyOf(ofCluster)).addAllOfTopics(List.copyOf(ofTopics))))));
     }
 }

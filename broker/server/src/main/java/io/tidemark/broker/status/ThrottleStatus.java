@@ -9,6 +9,7 @@ import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.quota.QuotaKind;
 import io.tidemark.common.quota.ThrottledUsage;
+import io.tidemark.common.status.ClientsPart;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ThrottledClient;
@@ -27,7 +28,7 @@ public record ThrottleStatus(RequestQuotas requests, AddressQuotas addresses) im
     /** Names of clients need DescribeConfigs, as they do in quotas. */
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeThrottled,
+        return List.of(new NodeOperation<>(NodeStatusRequest::getIncludeThrottled, _ -> true,
                 OperationRule.onCluster(AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS),
                 OperationAudit.none(), this::list));
     }
@@ -45,9 +46,8 @@ public record ThrottleStatus(RequestQuotas requests, AddressQuotas addresses) im
         addresses.forEachThrottled((address, usage) -> found
                 .add(describe(QuotaKind.CONNECTIONS, usage).setAddress(address.getHostAddress()).build()));
         found.sort(LONGEST_FIRST);
-        call.result().setThrottledClientCount(found.size()).addAllThrottledClients(
-                found.subList(0, Math.min(found.size(), NodeStatusApi.MAX_CLIENTS)));
-        call.complete();
+        call.complete(ClientsPart.newBuilder().setThrottledClientCount(found.size()).addAllThrottledClients(
+                found.subList(0, Math.min(found.size(), NodeStatusApi.MAX_CLIENTS))));
     }
 
     private static ThrottledClient.Builder describe(QuotaKind kind, ThrottledUsage usage) {

@@ -2,13 +2,12 @@ package io.tidemark.broker.status;
 
 import io.tidemark.broker.catalog.StoreRegistration;
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.RemoteStoragePart;
 import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
 import io.tidemark.replication.objectstore.StoreHealth;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,13 +32,9 @@ public record TierStatuses(ReplicaHost replicas, @Nullable StoreHealth health,
         @Nullable StoreRegistration writer, Clock clock) {
     /** Returns the operations. A request about the cluster gets only the partitions that have a problem. */
     public List<NodeOperation<?>> operations() {
-        OperationRule<List<String>> rule = OperationRule.ofTopics(AclOperation.DESCRIBE);
         return List.of(
-                new NodeOperation<>(NodeStatusRequest::getIncludeTiers, NodeStatusRequest::getTopicsList,
-                        rule,
-                        OperationAudit.none(), call -> describe(call, true)),
-                new NodeOperation<>(request -> request.getIncludeCluster() && !request.getIncludeTiers(),
-                        NodeStatusRequest::getTopicsList, rule, OperationAudit.none(),
+                NodeOperation.ofTopics(NodeStatusRequest::getIncludeTiers, call -> describe(call, true)),
+                NodeOperation.ofTopics(request -> request.getIncludeCluster() && !request.getIncludeTiers(),
                         call -> describe(call, false)));
     }
 
@@ -56,10 +50,11 @@ public record TierStatuses(ReplicaHost replicas, @Nullable StoreHealth health,
         replicas.collect(shard -> shard.partitions().stream()
                 .filter(each -> topics.isEmpty() || topics.contains(each.id().topic()))
                 .<TieredPartition>mapMulti((each, found) -> add(each, wantsAll, found)).toList(), found -> {
+                    RemoteStoragePart.Builder part = RemoteStoragePart.newBuilder();
                     if (health != null || !found.isEmpty())
-                        call.result().setRemoteStorage(
+                        part.setRemoteStorage(
                                 status.setPartitionCount(found.size()).addAllPartitions(first(found)));
-                    call.complete();
+                    call.complete(part);
                 });
     }
 

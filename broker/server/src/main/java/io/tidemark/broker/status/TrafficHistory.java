@@ -3,21 +3,20 @@ package io.tidemark.broker.status;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.net.NetCounters;
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metrics.LatencyHistogram;
+import io.tidemark.common.status.HistoryPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.TrafficSample;
+import io.tidemark.common.status.TrafficSamples;
 import io.tidemark.replication.traffic.TopicTraffic;
 import io.tidemark.replication.traffic.TrafficKind;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.ToLongFunction;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -88,10 +87,7 @@ public final class TrafficHistory implements BrokerService {
     @Override
     public List<NodeOperation<?>> operations() {
         return List.of(NodeOperation.ofFlag(NodeStatusRequest::getIncludeTraffic,
-                OperationRule.onCluster(AclOperation.DESCRIBE),
-                OperationAudit.none(), call -> {
-                    call.result().getTrafficBuilder().addAllSamples(List.copyOf(samples));
-                    call.complete();
-                }));
+                call -> call.complete(HistoryPart.newBuilder()
+                        .setTraffic(TrafficSamples.newBuilder().addAllSamples(List.copyOf(samples))))));
     }
 }

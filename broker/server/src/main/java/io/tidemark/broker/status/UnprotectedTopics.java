@@ -1,9 +1,7 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
-import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.service.BrokerService;
@@ -13,12 +11,12 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.UnprotectedTopic;
+import io.tidemark.common.status.WritersPart;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * Adds to the status the replicated topics whose writers use acks 0 or 1, unless {@code min.acks} or
@@ -32,18 +30,14 @@ public record UnprotectedTopics(ReplicaHost replicas, MetadataCache images,
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(
-                new NodeOperation<>(NodeStatusRequest::getIncludeCluster, NodeStatusRequest::getTopicsList,
-                        OperationRule.ofTopics(AclOperation.DESCRIBE), OperationAudit.none(), this::list));
+        return List.of(NodeOperation.ofTopics(NodeStatusRequest::getIncludeCluster, this::list));
     }
 
     private void list(OperationCall<List<String>> call) {
         Set<String> wanted = Set.copyOf(call.arguments());
         long sinceMs = clock.monotonicMs() - RECENT_MS;
-        replicas.collect(shard -> shard.traffic().withWeakAcksSince(sinceMs), written -> {
-            call.result().addAllUnprotectedTopics(select(written, wanted));
-            call.complete();
-        });
+        replicas.collect(shard -> shard.traffic().withWeakAcksSince(sinceMs), written -> call
+                .complete(WritersPart.newBuilder().addAllUnprotectedTopics(select(written, wanted))));
     }
 
     private List<UnprotectedTopic> select(List<Uuid> written, Set<String> wanted) {

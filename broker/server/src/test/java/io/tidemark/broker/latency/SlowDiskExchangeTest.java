@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.tidemark.broker.access.OperationClient;
 import io.tidemark.common.port.Outcome;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.status.SlowDisks;
+import io.tidemark.common.status.SlowDisksPart;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
@@ -57,8 +57,9 @@ class SlowDiskExchangeTest implements ControllerCalls {
     void theVerdictsOfTheActiveControllerAreRelayed() {
         SlowDisks.Builder active = SlowDisks.newBuilder();
         active.addVerdictsBuilder().setBrokerId(2).setTopic("orders");
-        List<NodeStatusResponse> reported = new ArrayList<>();
-        shard.run(() -> OperationClient.askAboutCluster(exchange, reported::add));
+        List<SlowDisksPart> reported = new ArrayList<>();
+        shard.run(() -> OperationClient.askAboutCluster(exchange,
+                status -> reported.add(status.get(SlowDisksPart.class))));
         shard.run(() -> {
             calls.getFirst().callback.accept(new Outcome.Answered<>(HelloResponse.newBuilder()
                     .setSlowDisks(STALLED.toByteString().concat(active.build().toByteString())).build()));
@@ -75,7 +76,7 @@ class SlowDiskExchangeTest implements ControllerCalls {
         List<List<SlowDisk>> reported = new ArrayList<>();
         for (int i = 0; i < 3; i++)
             shard.run(() -> OperationClient.askAboutCluster(exchange,
-                    status -> reported.add(status.getSlowDisksList())));
+                    status -> reported.add(status.get(SlowDisksPart.class).getSlowDisksList())));
         assertThat(calls).hasSize(2);
         shard.run(() -> {
             calls.getFirst().callback.accept(new Outcome.Unknown<>("no response"));

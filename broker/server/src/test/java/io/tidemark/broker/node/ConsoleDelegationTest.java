@@ -21,6 +21,7 @@ import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.common.status.HostedLog;
+import io.tidemark.common.status.HostedLogsPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.sim.FailingFaultHandler;
 import java.net.InetAddress;
@@ -232,7 +233,8 @@ class ConsoleDelegationTest {
             assertThat(cluster.nodeStatusClient()
                     .ask(List.of(clients.self()), request, Duration.ofSeconds(30)).values()).singleElement()
                     .isInstanceOfSatisfying(NodeStatusResult.Answered.class,
-                            answer -> assertThat(answer.status().getHostedLogs().getLogsList())
+                            answer -> assertThat(
+                                    answer.part(HostedLogsPart.class).getHostedLogs().getLogsList())
                                     .extracting(HostedLog::getTopic).containsExactly("named"));
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.tidemark.broker.access.GrantedRights;
 import io.tidemark.broker.access.OperationClient;
 import io.tidemark.broker.operation.NodeOperation;
@@ -19,23 +20,39 @@ import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorCreation;
 import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirrorFinding;
+import io.tidemark.common.mirror.MirrorPart;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorTopicFilter;
 import io.tidemark.common.mirror.MirroredTopicDescription;
+import io.tidemark.common.status.BackupPart;
+import io.tidemark.common.status.BalancePart;
+import io.tidemark.common.status.ClientsPart;
 import io.tidemark.common.status.ClientsRequest;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.Delegation;
+import io.tidemark.common.status.DeletedTopicsPart;
 import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.HostedLog;
+import io.tidemark.common.status.HostedLogsPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.RemoteStoragePart;
 import io.tidemark.common.status.ScanRequest;
+import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.ScrubRequest;
+import io.tidemark.common.status.SearchPart;
 import io.tidemark.common.status.ShareGroupStatus;
+import io.tidemark.common.status.ShareGroupsPart;
 import io.tidemark.common.status.SharePartitionStatus;
+import io.tidemark.common.status.SlowDisksPart;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.status.TieredPartition;
+import io.tidemark.common.status.TroublePart;
 import io.tidemark.common.status.TroubledPartition;
+import io.tidemark.common.status.WritersPart;
+import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.sim.SimulatedClock;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,7 +88,7 @@ class EveryOperationAccessTest {
     private final List<Object> handled = new ArrayList<>();
 
     /** The result of the first operation that runs. */
-    private final NodeStatusResponse.Builder complete = NodeStatusResponse.newBuilder();
+    private final List<Message.Builder> complete = new ArrayList<>();
     private final List<String> audited = new ArrayList<>();
     private final SimulatedClock clock = new SimulatedClock();
     private UnstartedServices services;
@@ -98,20 +115,28 @@ class EveryOperationAccessTest {
     private <Q> NodeOperation<Q> withGivenResult(NodeOperation<Q> real) {
         return new NodeOperation<>(real.isRequested(), real.arguments(), real.accessRule(), real.auditRule(),
                 call -> {
-                    if (handled.isEmpty())
-                        call.result().mergeFrom(complete.build());
+                    List<Message> result = handled.isEmpty()
+                            ? complete.stream().map(Message.Builder::build).toList() : List.of();
                     handled.add(call.arguments());
-                    call.complete();
+                    call.respond(new NodeStatusBody(result));
                 });
     }
 
-    private NodeStatusResponse ask(NodeStatusRequest request, AccessRight... rights) {
+    private <B extends Message.Builder> B given(B part) {
+        complete.add(part);
+        return part;
+    }
+
+    private StatusParts ask(NodeStatusRequest request, AccessRight... rights) {
         handled.clear();
         return client.ask(request, rights);
     }
 
-    private NodeStatusResponse unfiltered() {
-        return OWN_STATUS.toBuilder().mergeFrom(complete.build()).build();
+    private StatusParts unfiltered() {
+        StatusParts response = StatusParts.EMPTY.with(OWN_STATUS);
+        for (Message.Builder each : complete)
+            response = response.with(each.build());
+        return response;
     }
 
     @Test
@@ -137,27 +162,37 @@ class EveryOperationAccessTest {
     }
 
     @Test
+    void aRuleForOnePartStillHidesTheTopicsInAnother() {
+        given(TroublePart.newBuilder()).addTroubledPartitionsBuilder().setTopic(SECRET);
+        NodeStatusRequest request = NodeStatusRequest.newBuilder()
+                .setGroups(GroupsRequest.getDefaultInstance()).build();
+
+        assertThat(ask(request, ON_OPEN).toString()).doesNotContain(SECRET);
+    }
+
+    @Test
     void anUndeleteNeedsDeleteAndCreateAndUnderAnotherNameAlsoRead() {
         NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
         AccessRight delete = GrantedRights.onTopic(AclOperation.DELETE, SECRET);
         AccessRight create = GrantedRights.onTopic(AclOperation.CREATE, "mine");
         request.getDeletedTopicsBuilder().setTopic(SECRET).setPurgeBecause("");
-        assertThat(ask(request.build(), create).getMissingRight()).contains("may not Delete");
+        assertThat(ask(request.build(), create).node().getMissingRight()).contains("may not Delete");
 
         request.getDeletedTopicsBuilder().setUndeleteAs("mine");
-        assertThat(ask(request.build(), create).getMissingRight()).contains("may not Delete");
-        assertThat(ask(request.build(), delete).getMissingRight()).contains("may not Create");
-        assertThat(ask(request.build(), delete, create).getMissingRight()).contains("may not Read");
+        assertThat(ask(request.build(), create).node().getMissingRight()).contains("may not Delete");
+        assertThat(ask(request.build(), delete).node().getMissingRight()).contains("may not Create");
+        assertThat(ask(request.build(), delete, create).node().getMissingRight()).contains("may not Read");
         ask(request.build(), delete, create, GrantedRights.onTopic(AclOperation.READ, SECRET));
         assertThat(audited).singleElement().asString().contains("undeletes topic " + SECRET, "as mine");
     }
 
     @Test
     void onlyTheDeletedTopicsThatTheClientMayDescribeAreListed() {
+        DeletedTopicsPart.Builder deletedTopics = given(DeletedTopicsPart.newBuilder());
         for (String each : List.of("open", "gone")) {
-            complete.getDeletedTopicsBuilder().addTopicsBuilder().setTopic(each);
-            complete.getDeletedTopicsBuilder().getOutlookBuilder().addTopicsBuilder().setTopic(each);
-            complete.getDeletedTopicsBuilder().getOutlookBuilder().addDisplacedBuilder().setTopic(each);
+            deletedTopics.getDeletedTopicsBuilder().addTopicsBuilder().setTopic(each);
+            deletedTopics.getDeletedTopicsBuilder().getOutlookBuilder().addTopicsBuilder().setTopic(each);
+            deletedTopics.getDeletedTopicsBuilder().getOutlookBuilder().addDisplacedBuilder().setTopic(each);
         }
         NodeStatusRequest request = NodeStatusRequest.newBuilder()
                 .setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)).build();
@@ -167,32 +202,38 @@ class EveryOperationAccessTest {
 
     @Test
     void adviceAndVerdictsNameOnlyTheTopicsThatTheClientMayDescribe() {
+        WritersPart.Builder writers = given(WritersPart.newBuilder());
+        SlowDisksPart.Builder slowDisks = given(SlowDisksPart.newBuilder());
         for (String each : List.of("open", SECRET)) {
-            complete.addUnprotectedTopicsBuilder().setTopic(each);
-            complete.addStallVerdictsBuilder().setTopic(each);
+            writers.addUnprotectedTopicsBuilder().setTopic(each);
+            slowDisks.addStallVerdictsBuilder().setTopic(each);
         }
-        NodeStatusResponse visible = ask(CLUSTER, DESCRIBE, ON_OPEN);
-        assertThat(visible.getUnprotectedTopicsList()).containsExactly(complete.getUnprotectedTopics(0));
-        assertThat(visible.getStallVerdictsList()).containsExactly(complete.getStallVerdicts(0));
+        StatusParts visible = ask(CLUSTER, DESCRIBE, ON_OPEN);
+        assertThat(visible.get(WritersPart.class).getUnprotectedTopicsList())
+                .containsExactly(writers.getUnprotectedTopics(0));
+        assertThat(visible.get(SlowDisksPart.class).getStallVerdictsList())
+                .containsExactly(slowDisks.getStallVerdicts(0));
     }
 
     @Test
     void noOperationRunsIfOneIsRefused() {
-        assertThat(ask(CLUSTER.toBuilder().setIncludeThrottled(true).build(), DESCRIBE).getVersion())
+        assertThat(ask(CLUSTER.toBuilder().setIncludeThrottled(true).build(), DESCRIBE).node().getVersion())
                 .isEmpty();
         assertThat(handled).isEmpty();
     }
 
     @Test
     void aSearchNeedsReadAndIsAuditedOncePerMinute() {
+        SearchPart.Builder search = given(SearchPart.newBuilder());
         NodeStatusRequest request = NodeStatusRequest.newBuilder()
                 .setScan(ScanRequest.newBuilder().setTopic("open")).build();
         AccessRight read = GrantedRights.onTopic(AclOperation.READ, "open");
-        complete.getScanBuilder().setDelay(SECRET);
-        assertThat(ask(request, DESCRIBE, ON_OPEN).getMissingRight()).endsWith("may not Read topic open");
+        search.getScanBuilder().setDelay(SECRET);
+        assertThat(ask(request, DESCRIBE, ON_OPEN).node().getMissingRight())
+                .endsWith("may not Read topic open");
         assertThat(handled).isEmpty();
 
-        assertThat(ask(request, read).getScan()).isEqualTo(complete.getScan());
+        assertThat(ask(request, read).get(SearchPart.class).getScan()).isEqualTo(search.getScan());
         ask(request, read);
         assertThat(audited).singleElement().asString().endsWith(": Search reads topic open");
         clock.advanceMs(TimeUnit.MINUTES.toMillis(1));
@@ -202,28 +243,33 @@ class EveryOperationAccessTest {
 
     @Test
     void theReadersOfATopicAreTheGroupsThatTheClientMayDescribe() {
+        GroupsPart.Builder groups = given(GroupsPart.newBuilder());
         NodeStatusRequest request = NodeStatusRequest.newBuilder()
                 .setGroups(GroupsRequest.newBuilder().setReadersOf("open")).build();
         AccessRight onJobs = new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, "jobs");
         ask(request, DESCRIBE, onJobs);
         assertThat(handled).containsExactly(GroupsRequest.getDefaultInstance());
 
-        complete.getGroupsBuilder().addReaders("jobs").addReaders("wages");
-        assertThat(ask(request, ON_OPEN, onJobs).getGroups().getReadersList()).containsExactly("jobs");
+        groups.getGroupsBuilder().addReaders("jobs").addReaders("wages");
+        assertThat(ask(request, ON_OPEN, onJobs).get(GroupsPart.class).getGroups().getReadersList())
+                .containsExactly("jobs");
         assertThat(handled).containsExactly(request.getGroups());
     }
 
     @Test
     void aListOfClientsDoesNotShowTheHiddenTopicsThatTheyWereRefused() {
+        ClientsPart.Builder clients = given(ClientsPart.newBuilder());
         NodeStatusRequest request = NodeStatusRequest.newBuilder()
                 .setClients(ClientsRequest.getDefaultInstance()).build();
         for (String each : List.of("open", SECRET))
-            complete.getClientsBuilder().addConnectionsBuilder().getRefusalBuilder()
+            clients.getClientsBuilder().addConnectionsBuilder().getRefusalBuilder()
                     .setResourceType(ResourceType.TOPIC.code()).setResource(each);
 
-        assertThat(ask(request, DESCRIBE).getMissingRight()).endsWith("may not DescribeConfigs the cluster");
+        assertThat(ask(request, DESCRIBE).node().getMissingRight())
+                .endsWith("may not DescribeConfigs the cluster");
         assertThat(ask(request, DESCRIBE, ON_OPEN, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS))
-                .getClients().getConnectionsList()).map(each -> each.getRefusal().getResource())
+                .get(ClientsPart.class).getClients().getConnectionsList())
+                .map(each -> each.getRefusal().getResource())
                 .containsExactly("open", "(withheld)");
     }
 
@@ -235,7 +281,7 @@ class EveryOperationAccessTest {
         AccessRight asBroker = AccessRight.onCluster(AclOperation.CLUSTER_ACTION);
         AccessRight alter = AccessRight.onCluster(AclOperation.ALTER);
         for (AccessRight one : List.of(asBroker, alter)) {
-            assertThat(ask(request, one).getMissingRight()).contains("may not");
+            assertThat(ask(request, one).node().getMissingRight()).contains("may not");
             assertThat(handled).isEmpty();
         }
 
@@ -253,12 +299,13 @@ class EveryOperationAccessTest {
 
     @Test
     void logsNeedOnlyTheRightToDescribeTheirTopic() {
-        complete.getHostedLogsBuilder().addLogsBuilder().setTopic("open");
-        complete.getHostedLogsBuilder().addLogsBuilder().setTopic(SECRET);
+        HostedLogsPart.Builder hostedLogs = given(HostedLogsPart.newBuilder());
+        hostedLogs.getHostedLogsBuilder().addLogsBuilder().setTopic("open");
+        hostedLogs.getHostedLogsBuilder().addLogsBuilder().setTopic(SECRET);
 
         assertThat(
                 ask(NodeStatusRequest.newBuilder().addLogTopics("open").addLogTopics(SECRET).build(), ON_OPEN)
-                        .getHostedLogs().getLogsList())
+                        .get(HostedLogsPart.class).getHostedLogs().getLogsList())
                 .extracting(HostedLog::getTopic).containsExactly("open");
     }
 
@@ -274,7 +321,7 @@ class EveryOperationAccessTest {
                 MirrorRequest.newBuilder().setChange(MirrorChange.newBuilder()
                         .setCreate(MirrorCreation.newBuilder().setDefinition(Events.mirror("m")))))) {
             NodeStatusRequest request = NodeStatusRequest.newBuilder().setMirror(each.setName("m")).build();
-            assertThat(ask(request, DESCRIBE).getMissingRight()).endsWith("may not Alter the cluster");
+            assertThat(ask(request, DESCRIBE).node().getMissingRight()).endsWith("may not Alter the cluster");
             assertThat(handled).isEmpty();
             ask(request, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER));
             assertThat(handled).containsExactly(request.getMirror());
@@ -285,21 +332,23 @@ class EveryOperationAccessTest {
 
     @Test
     void aRestoreNeedsAlterAndIsAuditedOnceAndOnlyBrokersMaySendSteps() {
+        BackupPart.Builder backup = given(BackupPart.newBuilder());
         AccessRight alter = AccessRight.onCluster(AclOperation.ALTER);
         NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
         request.getBackupBuilder().getRestoreBuilder().setTopic("open");
-        assertThat(ask(request.build(), DESCRIBE).getMissingRight()).endsWith("may not Alter the cluster");
+        assertThat(ask(request.build(), DESCRIBE).node().getMissingRight())
+                .endsWith("may not Alter the cluster");
         ask(request.build(), DESCRIBE, alter);
         request.getBackupBuilder().setPoll(true);
         ask(request.build(), DESCRIBE, alter);
         assertThat(audited).singleElement().asString().contains("restore", "open");
 
         request.getBackupBuilder().setPointStep(ByteString.EMPTY);
-        assertThat(ask(request.build(), DESCRIBE, alter).getMissingRight()).contains("ClusterAction");
+        assertThat(ask(request.build(), DESCRIBE, alter).node().getMissingRight()).contains("ClusterAction");
 
         request.getBackupBuilder().setStatus(true);
-        complete.getBackupBuilder().getStatusBuilder().setProblem(SECRET + "-0 has no leader");
-        assertThat(ask(request.build(), DESCRIBE).getBackup().getStatus().getProblem())
+        backup.getBackupBuilder().getStatusBuilder().setProblem(SECRET + "-0 has no leader");
+        assertThat(ask(request.build(), DESCRIBE).get(BackupPart.class).getBackup().getStatus().getProblem())
                 .isEqualTo(VisibleStatus.WITHHELD);
     }
 
@@ -308,14 +357,16 @@ class EveryOperationAccessTest {
         NodeStatusRequest request = NodeStatusRequest.newBuilder()
                 .setMirror(MirrorRequest.newBuilder().setDescribe(MirrorTopicFilter.getDefaultInstance()))
                 .build();
-        MirrorDescription.Builder mirror = complete.getMirrorBuilder().addMirrorsBuilder()
+        MirrorDescription.Builder mirror = given(MirrorPart.newBuilder()).getMirrorBuilder()
+                .addMirrorsBuilder()
                 .setDefinition(Events.mirror("m").setTopics("open|" + SECRET));
         for (String each : List.of("open", SECRET))
             mirror.addTopics(MirroredTopicDescription.newBuilder().setName(each))
                     .addPartitions(CopyProgress.newBuilder().setTopic(each))
                     .addFindings(MirrorFinding.newBuilder().setKind("topic").setName(each).setBlocking(true));
-        assertThat(ask(request).hasMirror()).isFalse();
-        MirrorDescription shown = ask(request, DESCRIBE, ON_OPEN).getMirror().getMirrors(0);
+        assertThat(ask(request).get(MirrorPart.class).hasMirror()).isFalse();
+        MirrorDescription shown = ask(request, DESCRIBE, ON_OPEN).get(MirrorPart.class).getMirror()
+                .getMirrors(0);
         assertThat(shown.toString()).contains("open").doesNotContain(SECRET);
         assertThat(shown.getHasHiddenTopics()).isTrue();
         assertThat(shown.getFindingsList()).filteredOn(MirrorFinding::getBlocking).hasSize(2);
@@ -325,23 +376,25 @@ class EveryOperationAccessTest {
 
     @Test
     void everybodyMayAskWhetherTheNodeIsReady() {
-        assertThat(ask(OWN)).isEqualTo(NodeStatusResponse.newBuilder().setReady(true).setNodeId(3).build());
+        assertThat(ask(OWN)).isEqualTo(
+                StatusParts.EMPTY.with(NodeStatusResponse.newBuilder().setReady(true).setNodeId(3).build()));
     }
 
     @Test
     void moreNeedsARightToTheCluster() {
-        assertThat(ask(CLUSTER).getMissingRight()).isEqualTo("User:ANONYMOUS may not Describe the cluster");
+        assertThat(ask(CLUSTER).node().getMissingRight())
+                .isEqualTo("User:ANONYMOUS may not Describe the cluster");
         assertThat(handled).isEmpty();
-        assertThat(ask(CLUSTER, DESCRIBE).getVersion()).isEqualTo("1.0");
+        assertThat(ask(CLUSTER, DESCRIBE).node().getVersion()).isEqualTo("1.0");
         assertThat(handled).isNotEmpty();
     }
 
     @Test
     void aScrubNeedsARightToChangeTheCluster() {
-        assertThat(ask(SCRUB, DESCRIBE).getMissingRight())
+        assertThat(ask(SCRUB, DESCRIBE).node().getMissingRight())
                 .isEqualTo("User:ANONYMOUS may not Alter the cluster");
         assertThat(handled).isEmpty();
-        assertThat(ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER)).getMissingRight())
+        assertThat(ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER)).node().getMissingRight())
                 .isEmpty();
         assertThat(handled).contains(SCRUB.getScrub());
         ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.CLUSTER_ACTION));
@@ -357,21 +410,29 @@ class EveryOperationAccessTest {
 
     @Test
     void topicsThatTheClientMayNotDescribeAreLeftOut() {
+        TroublePart.Builder trouble = given(TroublePart.newBuilder());
+        ScrubPart.Builder scrub = given(ScrubPart.newBuilder());
+        RemoteStoragePart.Builder remoteStorage = given(RemoteStoragePart.newBuilder());
+        BalancePart.Builder balance = given(BalancePart.newBuilder());
         for (String each : List.of("open", SECRET)) {
-            complete.addTroubledPartitions(TroubledPartition.newBuilder().setTopic(each))
-                    .addDamagedReplicas(DamagedReplica.newBuilder().setTopic(each));
-            complete.getRemoteStorageBuilder().addPartitions(TieredPartition.newBuilder().setTopic(each));
+            trouble.addTroubledPartitions(TroubledPartition.newBuilder().setTopic(each));
+            scrub.addDamagedReplicas(DamagedReplica.newBuilder().setTopic(each));
+            remoteStorage.getRemoteStorageBuilder()
+                    .addPartitions(TieredPartition.newBuilder().setTopic(each));
         }
-        complete.setAutomaticBalance("cannot drain all replicas: " + SECRET + "-0 has no other broker.")
-                .setDamagedReplicaCount(2).getRemoteStorageBuilder()
-                .setProblem("Failed to put a/" + SECRET + "/0");
-        NodeStatusResponse response = ask(CLUSTER, DESCRIBE, ON_OPEN);
+        balance.setAutomaticBalance("cannot drain all replicas: " + SECRET + "-0 has no other broker.");
+        scrub.setDamagedReplicaCount(2);
+        remoteStorage.getRemoteStorageBuilder().setProblem("Failed to put a/" + SECRET + "/0");
+        StatusParts response = ask(CLUSTER, DESCRIBE, ON_OPEN);
         assertThat(response.toString()).doesNotContain(SECRET);
-        assertThat(response.getTroubledPartitionsList()).map(TroubledPartition::getTopic)
+        assertThat(response.get(TroublePart.class).getTroubledPartitionsList())
+                .map(TroubledPartition::getTopic)
                 .containsExactly("open");
-        assertThat(response.getRemoteStorage().getPartitionsCount()).isOne();
-        assertThat(response.getRemoteStorage().getProblem()).isEqualTo(VisibleStatus.WITHHELD);
-        assertThat(response.getDamagedReplicaCount()).as("damage is not taken for health").isEqualTo(2);
+        assertThat(response.get(RemoteStoragePart.class).getRemoteStorage().getPartitionsCount()).isOne();
+        assertThat(response.get(RemoteStoragePart.class).getRemoteStorage().getProblem())
+                .isEqualTo(VisibleStatus.WITHHELD);
+        assertThat(response.get(ScrubPart.class).getDamagedReplicaCount())
+                .as("damage is not taken for health").isEqualTo(2);
         assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN, GrantedRights.onTopic(AclOperation.DESCRIBE, SECRET)))
                 .isEqualTo(unfiltered());
     }
@@ -384,22 +445,24 @@ class EveryOperationAccessTest {
 
     @Test
     void aShareGroupNeedsItsOwnRightAndShowsOnlyVisibleTopics() {
+        ShareGroupsPart.Builder shareGroups = given(ShareGroupsPart.newBuilder());
         NodeStatusRequest request = NodeStatusRequest.newBuilder().addShareGroups("jobs").build();
-        assertThat(ask(request).getMissingRight()).endsWith("may not Describe group jobs");
+        assertThat(ask(request).node().getMissingRight()).endsWith("may not Describe group jobs");
         ask(request, DESCRIBE);
         assertThat(handled).containsExactly(List.of());
         ShareGroupStatus.Builder visible = ShareGroupStatus.newBuilder().setGroup("jobs").setPartitionCount(1)
                 .addPartitions(SharePartitionStatus.newBuilder().setTopic("open"));
-        complete.addShareGroups(visible.clone().setPartitionCount(2)
+        shareGroups.addShareGroups(visible.clone().setPartitionCount(2)
                 .addPartitions(SharePartitionStatus.newBuilder().setTopic(SECRET)));
         assertThat(ask(request, ON_OPEN, new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, "jobs"))
-                .getShareGroupsList()).containsExactly(visible.build());
+                .get(ShareGroupsPart.class).getShareGroupsList()).containsExactly(visible.build());
     }
 
     @Test
     void throttledClientsNeedTheRightToDescribeQuotas() {
         NodeStatusRequest request = NodeStatusRequest.newBuilder().setIncludeThrottled(true).build();
-        assertThat(ask(request, DESCRIBE).getMissingRight()).endsWith("may not DescribeConfigs the cluster");
+        assertThat(ask(request, DESCRIBE).node().getMissingRight())
+                .endsWith("may not DescribeConfigs the cluster");
         assertThat(handled).isEmpty();
         ask(request, DESCRIBE, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS));
         assertThat(handled).containsExactly(true);
@@ -407,9 +470,10 @@ class EveryOperationAccessTest {
 
     @Test
     void aWriterThatIsHeldBackIsNamedOnlyToThoseWhoMayListClients() {
+        WritersPart.Builder writers = given(WritersPart.newBuilder());
         serve(new BackpressureService(services.get().replicas().host()).operations());
-        complete.addHeldBackPartitionsBuilder().setTopic("open").setHeaviestWriter("loader");
-        complete.addHeldBackPartitionsBuilder().setTopic(SECRET).setHeaviestWriter("accountant");
+        writers.addHeldBackPartitionsBuilder().setTopic("open").setHeaviestWriter("loader");
+        writers.addHeldBackPartitionsBuilder().setTopic(SECRET).setHeaviestWriter("accountant");
 
         assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN).toString()).contains("open").doesNotContain("loader",
                 "accountant", SECRET);

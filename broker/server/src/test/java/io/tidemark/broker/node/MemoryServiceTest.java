@@ -7,7 +7,7 @@ import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.common.status.BudgetUse;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ResourcesPart;
 import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SimulatedScheduler;
 import java.util.List;
@@ -31,8 +31,8 @@ class MemoryServiceTest {
     }
 
     private List<String> refusing() {
-        NodeStatusResponse.Builder response = NodeStatusResponse.newBuilder();
-        OperationClient.askAboutCluster(service, response::mergeFrom);
+        ResourcesPart.Builder response = ResourcesPart.newBuilder();
+        OperationClient.askAboutCluster(service, each -> response.mergeFrom(each.get(ResourcesPart.class)));
         return response.getBudgetsList().stream().filter(BudgetUse::getRefusing).map(BudgetUse::getKey)
                 .toList();
     }

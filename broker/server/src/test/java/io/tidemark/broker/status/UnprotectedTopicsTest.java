@@ -12,8 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.access.OperationClient;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.status.UnprotectedTopic;
+import io.tidemark.common.status.WritersPart;
 import io.tidemark.sim.SimulatedClock;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,10 +53,10 @@ class UnprotectedTopicsTest {
     private List<String> listedAfterMs(long ms) throws Exception {
         SimulatedClock clock = new SimulatedClock();
         clock.advanceMs(SystemClock.INSTANCE.monotonicMs() + ms - clock.monotonicMs());
-        CompletableFuture<NodeStatusResponse> status = new CompletableFuture<>();
+        CompletableFuture<StatusParts> status = new CompletableFuture<>();
         OperationClient.askAboutCluster(new UnprotectedTopics(broker.host, broker.images, clock),
                 status::complete);
-        return status.get(20, TimeUnit.SECONDS).getUnprotectedTopicsList().stream()
+        return status.get(20, TimeUnit.SECONDS).get(WritersPart.class).getUnprotectedTopicsList().stream()
                 .map(UnprotectedTopic::getTopic).toList();
     }
 

@@ -6,12 +6,10 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.RecoveryPart;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
@@ -48,19 +46,13 @@ final class ConfirmRecoveryCommand extends ConnectingCommand {
     }
 
     private static boolean isUnconfirmed(ClusterClient client) throws CommandException {
-        Collection<NodeStatusResult> results = client.nodeStatusClient()
+        List<NodeStatusResult> answers = client.nodeStatusClient()
                 .ask(client.brokers(), NodeStatusRequest.newBuilder().setIncludeCluster(true).build(),
                         TIMEOUT)
-                .values();
-        List<NodeStatusResponse> answers = results.stream()
-                .flatMap(each -> each instanceof NodeStatusResult.Answered answer ? Stream.of(answer.status())
-                        : Stream.empty())
-                .toList();
+                .values().stream().filter(NodeStatusResult.Answered.class::isInstance).toList();
         if (answers.isEmpty())
             throw new CommandException("No broker has reported its status; check 'tidemark cluster status'");
-        if (!answers.getFirst().getMissingRight().isEmpty())
-            throw new CommandException(answers.getFirst().getMissingRight());
-        return answers.stream().anyMatch(NodeStatusResponse::getRecoveryUnconfirmed);
+        return answers.stream().anyMatch(each -> each.part(RecoveryPart.class).getRecoveryUnconfirmed());
     }
 
     private void confirm(ClusterClient client) throws CommandException {

@@ -9,6 +9,7 @@ import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.OmitNull;
 import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.status.ClientsPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ThrottledClient;
 import java.io.PrintWriter;
@@ -42,24 +43,17 @@ record ThrottledClients(Map<Integer, List<ThrottledClient>> clients, List<String
         List<String> problems = new ArrayList<>();
         long[] count = {0};
         results.forEach((node, result) -> {
-            switch (result) {
-                case NodeStatusResult.Answered answer when answer.status().hasThrottledClientCount() -> {
-                    clients.put(node.id(), answer.status().getThrottledClientsList());
-                    count[0] += answer.status().getThrottledClientCount();
-                }
-                case NodeStatusResult.Answered _ -> problems.add(unknown(node));
-                case NodeStatusResult.NotSupported _ -> problems.add(unknown(node));
-                case NodeStatusResult.NotAnswered silent ->
-                    problems.add("Broker " + node.id() + " does not answer: "
-                            + ConsoleText.sanitize(silent.detail()));
+            ClientsPart part = result.part(ClientsPart.class);
+            if (part.hasThrottledClientCount()) {
+                clients.put(node.id(), part.getThrottledClientsList());
+                count[0] += part.getThrottledClientCount();
+            } else {
+                problems.add("Broker " + node.id() + (result instanceof NodeStatusResult.NotAnswered silent
+                        ? " does not answer: " + ConsoleText.sanitize(silent.detail())
+                        : " does not report throttled clients: it is Apache Kafka, or an older Tidemark"));
             }
         });
         return new ThrottledClients(clients, problems, count[0]);
-    }
-
-    private static String unknown(Node node) {
-        return "Broker " + node.id()
-                + " does not report throttled clients: it is Apache Kafka, or an older Tidemark";
     }
 
     void print(PrintWriter out) {

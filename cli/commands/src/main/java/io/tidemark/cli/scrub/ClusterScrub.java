@@ -3,8 +3,9 @@ package io.tidemark.cli.scrub;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.ScrubStatus;
+import io.tidemark.common.status.StatusParts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ final class ClusterScrub {
     void update(int brokerId, NodeStatusResult result, long nowMs) {
         NodeScrub before = nodes.getOrDefault(brokerId, NodeScrub.unknown(brokerId));
         NodeScrub after = switch (result) {
-            case NodeStatusResult.Answered answered -> answered(before, answered.status());
+            case NodeStatusResult.Answered answered -> answered(before, answered.parts());
             case NodeStatusResult.NotSupported _ ->
                 before.failed("it cannot scrub its logs: it is Apache Kafka, "
                         + "or an older Tidemark");
@@ -57,10 +58,11 @@ final class ClusterScrub {
         nodes.put(brokerId, after);
     }
 
-    private static NodeScrub answered(NodeScrub before, NodeStatusResponse response) {
+    private static NodeScrub answered(NodeScrub before, StatusParts parts) {
+        ScrubPart response = parts.get(ScrubPart.class);
         if (!response.hasScrub())
             return before.failed("it cannot scrub its logs: it has an older version (" + ConsoleText
-                    .sanitize(response.getVersion()) + ")");
+                    .sanitize(parts.node().getVersion()) + ")");
         if (response.getScrub().getRefused())
             return before.failed("too many scrubs run there already; try again later");
         return new NodeScrub(before.brokerId(), response.getScrub(), response.getDamagedReplicasList(),

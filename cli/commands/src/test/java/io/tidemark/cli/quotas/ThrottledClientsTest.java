@@ -3,7 +3,8 @@ package io.tidemark.cli.quotas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.admin.cluster.NodeStatusResult;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ClientsPart;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.status.ThrottledClient;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,8 +23,8 @@ class ThrottledClientsTest {
         return new Node(id, "localhost", 9092 + id);
     }
 
-    private static NodeStatusResult answer(NodeStatusResponse.Builder response) {
-        return new NodeStatusResult.Answered(response.build(), 0, 0);
+    private static NodeStatusResult answer(ClientsPart.Builder response) {
+        return new NodeStatusResult.Answered(StatusParts.EMPTY.with(response.build()), 0, 0);
     }
 
     private static String text(Consumer<PrintWriter> printed) {
@@ -37,7 +38,7 @@ class ThrottledClientsTest {
     @Test
     void eachClientIsShownWithItsLimitAndUsage() {
         ThrottledClients found = ThrottledClients.of(Map.of(node(1),
-                answer(NodeStatusResponse.newBuilder().setThrottledClientCount(1).addThrottledClients(ANN))));
+                answer(ClientsPart.newBuilder().setThrottledClientCount(1).addThrottledClients(ANN))));
         assertThat(text(found::print))
                 .contains("user ann, client app?[2J", "5.00 MB/s", "5.40 MB/s", "1,200 ms")
                 .endsWith("1 client\n");
@@ -49,7 +50,7 @@ class ThrottledClientsTest {
     @Test
     void aBrokerThatDoesNotKnowIsNamed() {
         ThrottledClients found = ThrottledClients
-                .of(Map.of(node(1), answer(NodeStatusResponse.newBuilder())));
+                .of(Map.of(node(1), answer(ClientsPart.newBuilder())));
         assertThat(text(err -> assertThat(found.report(err)).isEqualTo(2)))
                 .contains("Broker 1 does not report");
     }

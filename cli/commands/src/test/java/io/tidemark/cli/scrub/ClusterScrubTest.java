@@ -10,7 +10,9 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.ScrubStatus;
+import io.tidemark.common.status.StatusParts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -25,11 +27,11 @@ class ClusterScrubTest {
     private final ScrubReport report = new ScrubReport(scrub);
 
     private static NodeStatusResult answer(ScrubStatus.Builder status, String... damagedTopics) {
-        NodeStatusResponse.Builder response = NodeStatusResponse.newBuilder().setScrub(status)
+        ScrubPart.Builder response = ScrubPart.newBuilder().setScrub(status)
                 .setDamagedReplicaCount(damagedTopics.length);
         for (String each : damagedTopics)
             response.addDamagedReplicas(DamagedReplica.newBuilder().setTopic(each).setPartition(3));
-        return new Answered(response.build(), 0, 0);
+        return new Answered(StatusParts.EMPTY.with(response.build()), 0, 0);
     }
 
     private static ScrubStatus.Builder read(int logs) {
@@ -87,7 +89,8 @@ class ClusterScrubTest {
     @Test
     void aBrokerThatCannotScrubIsNamedWithOneSentence() {
         scrub.update(1, new NotSupported(), 0);
-        scrub.update(2, new Answered(NodeStatusResponse.newBuilder().setVersion("0.9").build(), 0, 0), 0);
+        scrub.update(2, new Answered(
+                StatusParts.EMPTY.with(NodeStatusResponse.newBuilder().setVersion("0.9").build()), 0, 0), 0);
         assertThat(scrub.isSettled(0)).isTrue();
         assertThat(report.exitCode()).isEqualTo(2);
         assertThat(text()).contains(

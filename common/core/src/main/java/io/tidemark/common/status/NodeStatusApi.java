@@ -2,8 +2,8 @@ package io.tidemark.common.status;
 
 /**
  * How NodeStatus is sent. A request has Kafka's header in version 1 (key, version, correlation id, client id) and a
- * {@link NodeStatusRequest}; a response has Kafka's header in version 0 (correlation id) and a
- * {@link NodeStatusResponse}. ApiVersions does not list the request, so it is not visible to Kafka's clients.
+ * {@link NodeStatusRequest}; a response has Kafka's header in version 0 (correlation id) and the
+ * {@link StatusParts}. ApiVersions does not list the request, so it is not visible to Kafka's clients.
  *
  * <p>Fields are added to the messages without a new version, since protobuf ignores fields that it does not know. A
  * node that receives a newer version than its own responds in its own, the newest that it knows.

@@ -1,7 +1,10 @@
 package io.tidemark.common.wire;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
 import io.tidemark.common.status.NodeStatusApi;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
@@ -10,8 +13,23 @@ import org.apache.kafka.common.protocol.Readable;
 import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/** The response to NodeStatus as a message that can be sent like those of Kafka's protocol. Immutable. */
-public record NodeStatusBody(NodeStatusResponse response) implements ApiMessage {
+/** A request or response of NodeStatus as a message that can be sent like those of Kafka's protocol. Immutable. */
+public record NodeStatusBody(List<Message> parts) implements ApiMessage {
+    /**
+     * Reads a response.
+     *
+     * @param frame without its length prefix
+     * @throws MalformedFrame if the bytes are no such response
+     */
+    public static NodeStatusBody decodeResponse(ByteBuf frame) {
+        try {
+            return new NodeStatusBody(
+                    StatusParts.parse(frame.duplicate().skipBytes(Integer.BYTES).nioBuffer()).all());
+        } catch (InvalidProtocolBufferException e) {
+            throw new MalformedFrame(MalformedFrame.Reason.TRUNCATED, "NodeStatus: " + e.getMessage());
+        }
+    }
+
     @Override
     public short apiKey() {
         return NodeStatusApi.KEY;
@@ -29,18 +47,17 @@ public record NodeStatusBody(NodeStatusResponse response) implements ApiMessage 
 
     @Override
     public void addSize(MessageSizeAccumulator size, ObjectSerializationCache cache, short version) {
-        size.addBytes(response.getSerializedSize());
+        parts.forEach(each -> size.addBytes(each.getSerializedSize()));
     }
 
     @Override
     public void write(Writable out, ObjectSerializationCache cache, short version) {
-        out.writeByteArray(response.toByteArray());
+        parts.forEach(each -> out.writeByteArray(each.toByteArray()));
     }
 
-    /** Not supported: see {@link NodeStatusQuery#decodeResponse}. */
     @Override
     public void read(Readable in, short version) {
-        throw new UnsupportedOperationException("NodeStatusResponse.parseFrom reads it");
+        throw new UnsupportedOperationException("NodeStatusParser and decodeResponse read it");
     }
 
     @Override

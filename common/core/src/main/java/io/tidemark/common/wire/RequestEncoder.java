@@ -31,7 +31,7 @@ public final class RequestEncoder {
     /** As {@link #encode(short, int, String, ApiMessage)}, in the version that {@code header} contains. */
     public OutgoingFrame encode(RequestHeaderData header, ApiMessage body) {
         short version = header.requestApiVersion();
-        short headerVersion = body instanceof NodeStatusQuery ? NodeStatusApi.REQUEST_HEADER_VERSION
+        short headerVersion = body instanceof NodeStatusBody ? NodeStatusApi.REQUEST_HEADER_VERSION
                 : ApiKeys.forId(body.apiKey()).requestHeaderVersion(version);
         return FrameEncoder.encode(header, headerVersion, body, version, allocator::ioBuffer);
     }

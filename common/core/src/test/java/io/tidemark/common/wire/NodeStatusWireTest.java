@@ -11,6 +11,7 @@ import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.wire.DecodedRequest.NodeStatus;
 import io.tidemark.common.wire.MalformedFrame.Reason;
 import java.util.Arrays;
@@ -105,6 +106,6 @@ class NodeStatusWireTest {
 
     private static byte[] encode(NodeStatusResponse.Builder response) {
         return Frames.joined(new ResponseEncoder(UnpooledByteBufAllocator.DEFAULT).encode(7,
-                new NodeStatusBody(response.build())));
+                new NodeStatusBody(StatusParts.EMPTY.with(response.build()).all())));
     }
 }

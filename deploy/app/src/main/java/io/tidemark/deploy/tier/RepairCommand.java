@@ -13,6 +13,7 @@ import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.RemoteStoragePart;
 import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
 import io.tidemark.replication.objectstore.DamagedObjectException;
@@ -142,7 +143,7 @@ final class RepairCommand extends StoreCommand {
                 NodeStatusRequest.newBuilder().setIncludeTiers(true).build(), TIMEOUT)
                 .forEach((node, result) -> {
                     if (result instanceof NodeStatusResult.Answered answer)
-                        statuses.add(answer.status().getRemoteStorage());
+                        statuses.add(answer.part(RemoteStoragePart.class).getRemoteStorage());
                     else
                         problems.add("Broker " + node.id() + " does not report its partitions");
                 });

@@ -12,6 +12,7 @@ import io.tidemark.common.admin.text.JsonLines.OmitNull;
 import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.RemoteStoragePart;
 import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
 import java.io.PrintWriter;
@@ -66,19 +67,14 @@ final class TierStatusCommand extends ConnectingCommand {
     }
 
     private void add(int broker, NodeStatusResult result) {
-        switch (result) {
-            case NodeStatusResult.Answered answer when answer.status().hasRemoteStorage() ->
-                add(broker, answer.status().getRemoteStorage());
-            case NodeStatusResult.Answered _ -> problems.add(withoutStore(broker));
-            case NodeStatusResult.NotSupported _ -> problems.add(withoutStore(broker));
-            case NodeStatusResult.NotAnswered silent ->
-                problems.add("Broker " + broker + " does not answer: " + silent.detail());
-        }
-    }
-
-    private static String withoutStore(int broker) {
-        return "Broker " + broker
-                + " has no remote storage: it needs remote.log.storage.system.enable and remote.log.storage.url";
+        RemoteStoragePart part = result.part(RemoteStoragePart.class);
+        if (part.hasRemoteStorage())
+            add(broker, part.getRemoteStorage());
+        else if (result instanceof NodeStatusResult.NotAnswered silent)
+            problems.add("Broker " + broker + " does not answer: " + silent.detail());
+        else
+            problems.add("Broker " + broker
+                    + " has no remote storage: it needs remote.log.storage.system.enable and remote.log.storage.url");
     }
 
     private void add(int broker, RemoteStorageStatus store) {

@@ -3,13 +3,13 @@ package io.tidemark.broker.backup.job;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.wire.NodeStatusBody;
-import io.tidemark.common.wire.NodeStatusQuery;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -100,8 +100,8 @@ public final class BrokerSteps {
 
     private Map<Integer, CompletableFuture<BackupResponse>> send(Collection<Integer> brokers,
             BackupRequest request, int timeoutMs) {
-        NodeStatusQuery query = new NodeStatusQuery(
-                NodeStatusRequest.newBuilder().setBackup(request).build());
+        NodeStatusBody query = new NodeStatusBody(
+                List.of(NodeStatusRequest.newBuilder().setBackup(request).build()));
         Map<Integer, CompletableFuture<BackupResponse>> responses = new TreeMap<>();
         for (int broker : brokers) {
             CompletableFuture<BackupResponse> response = new CompletableFuture<>();
@@ -113,11 +113,12 @@ public final class BrokerSteps {
     }
 
     private static BackupResponse unwrap(@Nullable ApiMessage message) {
-        if (!(message instanceof NodeStatusBody(NodeStatusResponse status)))
+        if (!(message instanceof NodeStatusBody body))
             return JobQueue.failure(new TransientFailure("It has not responded."));
-        return status.hasBackup() ? status.getBackup()
-                : JobQueue
-                        .failure(new IOException("It has refused the request. " + status.getMissingRight()));
+        StatusParts parts = new StatusParts(body.parts());
+        BackupPart part = parts.get(BackupPart.class);
+        return part.hasBackup() ? part.getBackup() : JobQueue
+                .failure(new IOException("It has refused the request. " + parts.node().getMissingRight()));
     }
 
     private static BackupResponse checked(int broker, BackupResponse response) throws IOException {

@@ -19,8 +19,10 @@ import io.tidemark.common.admin.health.Subject;
 import io.tidemark.common.admin.health.read.ClusterReader;
 import io.tidemark.common.admin.health.read.Explainer;
 import io.tidemark.common.admin.health.read.Explanation;
+import io.tidemark.common.status.HistoryPart;
+import io.tidemark.common.status.MetadataEvents;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.status.TopicEvent;
 import java.util.Comparator;
 import java.util.List;
@@ -100,15 +102,16 @@ public final class OverviewPages {
     }
 
     private static PageResult changes(Visit visit) throws CommandException {
-        NodeStatusResponse status = visit.ownStatus(NodeStatusRequest.newBuilder().setIncludeEvents(true));
+        StatusParts status = visit.ownStatus(NodeStatusRequest.newBuilder().setIncludeEvents(true));
+        MetadataEvents all = status.get(HistoryPart.class).getEvents();
         String wanted = visit.text("q").strip().toLowerCase(Locale.ROOT);
-        Stream<TopicEvent> ofCluster = status.getEvents().getOfClusterList().stream().map(
+        Stream<TopicEvent> ofCluster = all.getOfClusterList().stream().map(
                 each -> TopicEvent.newBuilder().setAtMs(each.getAtMs()).setEvent(each.getEvent()).build());
-        List<TopicEvent> events = Stream.concat(ofCluster, status.getEvents().getOfTopicsList().stream())
+        List<TopicEvent> events = Stream.concat(ofCluster, all.getOfTopicsList().stream())
                 .filter(each -> (each.getTopic() + " " + each.getEvent()).toLowerCase(Locale.ROOT)
                         .contains(wanted))
                 .sorted(Comparator.comparingLong(TopicEvent::getAtMs)).toList();
         return new FullPage(MenuItem.CHANGES, "Changes",
-                new EventList(Paged.of(visit, events.reversed()), status.getUptimeMs()));
+                new EventList(Paged.of(visit, events.reversed()), status.node().getUptimeMs()));
     }
 }

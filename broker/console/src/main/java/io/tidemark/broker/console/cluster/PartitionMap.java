@@ -42,7 +42,7 @@ public record PartitionMap(OwnView own, Paged<TopicDescription> topics) implemen
     }
 
     private static List<Uuid> troubledFirst(Visit visit, OwnView own) throws CommandException {
-        Set<String> troubled = own.status().getTroubledPartitionsList().stream()
+        Set<String> troubled = own.trouble().getTroubledPartitionsList().stream()
                 .map(TroubledPartition::getTopic).collect(Collectors.toSet());
         String wanted = visit.text("q").strip().toLowerCase(Locale.ROOT);
         return visit.cluster()

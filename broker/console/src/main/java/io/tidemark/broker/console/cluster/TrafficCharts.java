@@ -5,15 +5,16 @@ import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.BrokerAnswers;
+import io.tidemark.common.status.HistoryPart;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 
 /** The last hour of the brokers that answer. */
 public record TrafficCharts(TimeChart throughput, TimeChart latency, List<String> missing) implements View {
     static TrafficCharts read(Visit visit) throws CommandException {
-        BrokerAnswers answers = BrokerAnswers.ask(visit.cluster(),
-                NodeStatusRequest.newBuilder().setIncludeTraffic(true), NodeStatusResponse::hasTraffic);
+        BrokerAnswers<HistoryPart> answers = BrokerAnswers.ask(visit.cluster(),
+                NodeStatusRequest.newBuilder().setIncludeTraffic(true), HistoryPart.class,
+                HistoryPart::hasTraffic);
         TrafficCharts charts = new TrafficCharts(new TimeChart("Throughput", "B/s"),
                 new TimeChart("Produce latency, p99", "ms"), answers.missing());
         answers.byBroker().forEach((broker, status) -> status.getTraffic().getSamplesList().forEach(each -> {

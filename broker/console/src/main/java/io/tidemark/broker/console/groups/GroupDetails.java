@@ -11,9 +11,9 @@ import io.tidemark.common.admin.groups.ReadPosition;
 import io.tidemark.common.admin.groups.RecordsInFlight;
 import io.tidemark.common.admin.groups.TotalLag;
 import io.tidemark.common.status.GroupRebalanceEvent;
+import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,9 +32,9 @@ public record GroupDetails(String name, GroupRoster membership, TotalLag lag, La
         // Rows that fit on one page stay in their places.
         if (positions.size() > Paged.ROWS)
             positions.sort(Comparator.comparingLong(each -> -each.lag().orElse(Long.MAX_VALUE)));
-        BrokerAnswers answers = BrokerAnswers.ask(cluster,
+        BrokerAnswers<GroupsPart> answers = BrokerAnswers.ask(cluster,
                 NodeStatusRequest.newBuilder().setGroups(GroupsRequest.newBuilder().setRebalancesOf(name)),
-                NodeStatusResponse::hasGroups);
+                GroupsPart.class, GroupsPart::hasGroups);
         TotalLag lag = TotalLag.of(positions);
         return new GroupDetails(name, membership, lag,
                 LagTrend.parse(visit.text("trend")).plus(visit.clock().wallMs(), lag),

@@ -12,9 +12,9 @@ import io.tidemark.common.admin.cluster.BrokerAnswers;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.groups.ProgressReader;
 import io.tidemark.common.admin.groups.TotalLag;
+import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +53,9 @@ public final class GroupPages {
 
     private static PageResult ofTopic(Visit visit) throws CommandException {
         String topic = visit.cluster().topic(visit.require("name")).name();
-        BrokerAnswers answers = BrokerAnswers.ask(visit.cluster(),
+        BrokerAnswers<GroupsPart> answers = BrokerAnswers.ask(visit.cluster(),
                 NodeStatusRequest.newBuilder().setGroups(GroupsRequest.newBuilder().setReadersOf(topic)),
-                NodeStatusResponse::hasGroups);
+                GroupsPart.class, GroupsPart::hasGroups);
         Set<String> readers = answers.byBroker().values().stream()
                 .flatMap(each -> each.getGroups().getReadersList().stream()).collect(Collectors.toSet());
         return new FullPage(MenuItem.TOPICS, topic, list(visit, topic, readers::contains, answers.missing()));

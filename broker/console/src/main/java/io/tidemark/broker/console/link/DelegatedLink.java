@@ -5,10 +5,11 @@ import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.status.ConsolePart;
 import io.tidemark.common.status.Delegation;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -65,16 +66,15 @@ final class DelegatedLink implements BrokerLink.Listener {
 
     private void onDelegation(ByteBuf frame) {
         try {
-            NodeStatusResponse response = NodeStatusResponse
-                    .parseFrom(frame.skipBytes(Integer.BYTES).nioBuffer());
-            isDelegated = response.getDelegated();
+            StatusParts response = StatusParts.parse(frame.skipBytes(Integer.BYTES).nioBuffer());
+            isDelegated = response.get(ConsolePart.class).getDelegated();
             if (isDelegated)
                 Objects.requireNonNull(borrower).onReady();
-            else if (response.getMissingRight().isEmpty())
+            else if (response.node().getMissingRight().isEmpty())
                 end(failed(new LinkRefusal(new UnsupportedVersionException("Broker " + key.broker()
                         + " runs an earlier release; use the command line until it is upgraded"))));
             else
-                refuse(response.getMissingRight());
+                refuse(response.node().getMissingRight());
         } catch (InvalidProtocolBufferException e) {
             refuse("its response is malformed");
         }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.console.link;
 
+import com.google.protobuf.Message;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.broker.operation.NodeOperation;
@@ -7,11 +8,11 @@ import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.common.sasl.LoginThreads;
+import io.tidemark.common.status.ConsolePart;
 import io.tidemark.common.status.Delegation;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
-import io.tidemark.common.wire.NodeStatusBody;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.kafka.common.acl.AclOperation;
@@ -41,19 +42,19 @@ public final class DelegationHandler {
         ClientConnection connection = call.connection();
         String interBroker = node.config().listeners().interBroker();
         if (connection.identity().isDelegated() || !connection.listenerName().equals(interBroker)) {
-            call.respond(refusal("Only a broker on the listener " + interBroker + " may act for a user"));
+            call.complete(refusal("Only a broker on the listener " + interBroker + " may act for a user"));
             return;
         }
-        Consumer<NodeStatusBody> respond = connection.hold(call, call::respond);
+        Consumer<Message.Builder> respond = connection.hold(call, call::complete);
         LoginThreads.deliver(
                 threads.submit(() -> DelegatedUser.decode(call.arguments(), node.settings().get())),
                 connection.shard(), user -> {
                     connection.identity().delegateTo(user);
-                    respond.accept(new NodeStatusBody(call.result().setDelegated(true).build()));
+                    respond.accept(ConsolePart.newBuilder().setDelegated(true));
                 }, objection -> respond.accept(refusal(objection.sentence())));
     }
 
-    private static NodeStatusBody refusal(String reason) {
-        return new NodeStatusBody(NodeStatusResponse.newBuilder().setMissingRight(reason).build());
+    private static Message.Builder refusal(String reason) {
+        return NodeStatusResponse.newBuilder().setMissingRight(reason);
     }
 }

@@ -15,6 +15,7 @@ import io.tidemark.common.admin.plan.CopyStatus;
 import io.tidemark.common.admin.plan.OngoingReassignments;
 import io.tidemark.common.admin.plan.PlannedMove;
 import io.tidemark.common.admin.plan.Reassignments;
+import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.NodeStatusRequest;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +43,7 @@ public final class ReassignmentPages {
         return new FullPage(MenuItem.REASSIGNMENTS, "Reassignments", new ReassignmentList(
                 Paged.of(visit, ongoing.read()), ongoing.status(),
                 visit.ownStatus(NodeStatusRequest.newBuilder().setIncludeCluster(true))
-                        .getAutomaticBalance()));
+                        .get(BalancePart.class).getAutomaticBalance()));
     }
 
     private static List<TopicPartition> moving(Visit visit) throws CommandException {

@@ -12,7 +12,7 @@ import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -115,10 +115,10 @@ public final class Visit implements AutoCloseable {
     }
 
     /** Asks that broker for its status. */
-    public NodeStatusResponse ownStatus(NodeStatusRequest.Builder request) throws CommandException {
+    public StatusParts ownStatus(NodeStatusRequest.Builder request) throws CommandException {
         if (cluster().nodeStatusClient().ask(List.of(node()), request.build(), STATUS_TIMEOUT)
                 .get(node()) instanceof NodeStatusResult.Answered answered)
-            return answered.status();
+            return answered.parts();
         // Kafka's client knows the cause, if the link was refused.
         cluster().brokers();
         throw new CommandException("This node did not answer in time");

@@ -26,7 +26,7 @@ import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.port.delay.RoundTripTimes;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.wire.MalformedFrame;
-import io.tidemark.common.wire.NodeStatusQuery;
+import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.RequestEncoder;
 import io.tidemark.common.wire.ResponseDecoder;
@@ -234,7 +234,7 @@ public final class BrokerLink implements RequestLink {
         int correlationId = ++lastCorrelationId;
         short key = request.apiKey();
         pending.add(new Pending(correlationId,
-                answer -> response.accept(key == NodeStatusApi.KEY ? NodeStatusQuery.decodeResponse(answer)
+                answer -> response.accept(key == NodeStatusApi.KEY ? NodeStatusBody.decodeResponse(answer)
                         : DECODER.decode(ApiKeys.forId(key), version, answer).body())));
         OutgoingFrame frame = encoder.encode(version, correlationId, security.profile().clientId(), request);
         write(open, frame.parts());

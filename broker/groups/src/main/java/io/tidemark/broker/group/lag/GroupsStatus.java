@@ -7,15 +7,16 @@ import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredShareGroup;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.UnreadRange;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.NextRecordTime;
@@ -38,8 +39,10 @@ import org.jspecify.annotations.Nullable;
 public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
     public NodeOperation<GroupsRequest> operation() {
         return new NodeOperation<>(NodeStatusRequest::hasGroups, NodeStatusRequest::getGroups,
-                new OperationRule<>((_, _) -> List.of(), GroupsStatus::permitted, GroupsStatus::visible),
-                OperationAudit.none(), call -> addTo(call.result(), call.arguments(), call::complete));
+                OperationRule.<GroupsRequest>requiring((_, _) -> List.of())
+                        .permitting(GroupsStatus::permitted)
+                        .showing(GroupsPart.class, GroupsStatus::visible),
+                OperationAudit.none(), this::answer);
     }
 
     /** A question about a group or topic that the client may not describe gets no answer, and no refusal either. */
@@ -57,7 +60,7 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
         return isPermitted ? request : GroupsRequest.getDefaultInstance();
     }
 
-    private static NodeStatusResponse visible(VisibleStatus visible, NodeStatusResponse result) {
+    private static GroupsPart visible(VisibleStatus visible, GroupsPart result) {
         if (!result.hasGroups())
             return result;
         List<String> readers = result.getGroups().getReadersList().stream()
@@ -67,7 +70,10 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
                 .setGroups(result.getGroups().toBuilder().clearReaders().addAllReaders(readers)).build();
     }
 
-    private void addTo(NodeStatusResponse.Builder response, GroupsRequest request, Runnable done) {
+    private void answer(OperationCall<GroupsRequest> call) {
+        GroupsRequest request = call.arguments();
+        GroupsPart.Builder response = GroupsPart.newBuilder();
+        Runnable done = () -> call.complete(response);
         switch (request.getQuestionCase()) {
             case REBALANCES_OF -> groups.queryAll(
                     (machine, _) -> machine.classic().history().of(request.getRebalancesOf()), (all, _) -> {
@@ -80,7 +86,7 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
         }
     }
 
-    private void addReaders(NodeStatusResponse.Builder response, String topic, Runnable done) {
+    private void addReaders(GroupsPart.Builder response, String topic, Runnable done) {
         groups.committedStates((states, error) -> {
             try {
                 broker.io().execute(() -> {
@@ -104,7 +110,7 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
         });
     }
 
-    private void addUnread(NodeStatusResponse.Builder response, List<UnreadRange> ranges, Runnable done) {
+    private void addUnread(GroupsPart.Builder response, List<UnreadRange> ranges, Runnable done) {
         Map<ShardReplicas, List<UnreadRange>> byShard = ranges.stream()
                 .filter(each -> each.getPartition() >= 0)
                 .collect(Collectors.groupingBy(each -> broker.replicas()

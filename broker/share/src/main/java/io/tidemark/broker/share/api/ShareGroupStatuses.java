@@ -13,8 +13,8 @@ import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ShareGroupStatus;
+import io.tidemark.common.status.ShareGroupsPart;
 import io.tidemark.common.status.SharePartitionStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -29,8 +29,9 @@ record ShareGroupStatuses(SharePartitions partitions) {
     NodeOperation<List<String>> operation() {
         return new NodeOperation<>(request -> request.getShareGroupsCount() > 0,
                 NodeStatusRequest::getShareGroupsList,
-                new OperationRule<>(ShareGroupStatuses::requiredRights, ShareGroupStatuses::permitted,
-                        ShareGroupStatuses::visible),
+                OperationRule.requiring(ShareGroupStatuses::requiredRights)
+                        .permitting(ShareGroupStatuses::permitted)
+                        .showing(ShareGroupsPart.class, ShareGroupStatuses::visible),
                 OperationAudit.none(), this::describe);
     }
 
@@ -48,8 +49,8 @@ record ShareGroupStatuses(SharePartitions partitions) {
         return new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, group);
     }
 
-    private static NodeStatusResponse visible(VisibleStatus visible, NodeStatusResponse result) {
-        NodeStatusResponse.Builder rest = visible.of(result).toBuilder();
+    private static ShareGroupsPart visible(VisibleStatus visible, ShareGroupsPart result) {
+        ShareGroupsPart.Builder rest = visible.of(result).toBuilder();
         for (int i = 0; i < rest.getShareGroupsCount(); i++) {
             ShareGroupStatus.Builder group = rest.getShareGroupsBuilder(i);
             int hidden = result.getShareGroups(i).getPartitionsCount() - group.getPartitionsCount();
@@ -61,13 +62,10 @@ record ShareGroupStatuses(SharePartitions partitions) {
     private void describe(OperationCall<List<String>> call) {
         List<String> groups = call.arguments().stream().distinct().limit(NodeStatusApi.MAX_SHARE_GROUPS)
                 .toList();
-        partitions.summarize(groups, found -> {
-            add(call.result(), groups, found);
-            call.complete();
-        });
+        partitions.summarize(groups, found -> call.complete(toPart(groups, found)));
     }
 
-    private void add(NodeStatusResponse.Builder response, List<String> groups,
+    private ShareGroupsPart.Builder toPart(List<String> groups,
             Map<SharePartitionId, InFlightSummary> found) {
         Map<String, ShareGroupStatus.Builder> byGroup = new TreeMap<>();
         groups.forEach(each -> byGroup.put(each, ShareGroupStatus.newBuilder().setGroup(each)));
@@ -87,7 +85,8 @@ record ShareGroupStatuses(SharePartitions partitions) {
             if (left-- > 0)
                 group.addPartitions(toStatus(named, summary));
         }
-        byGroup.values().forEach(response::addShareGroups);
+        return ShareGroupsPart.newBuilder()
+                .addAllShareGroups(byGroup.values().stream().map(ShareGroupStatus.Builder::build).toList());
     }
 
     private static SharePartitionStatus toStatus(TopicIdPartition partition, InFlightSummary summary) {

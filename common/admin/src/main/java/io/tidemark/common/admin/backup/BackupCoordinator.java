@@ -5,11 +5,11 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.BackupStatus;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -90,12 +90,11 @@ public final class BackupCoordinator {
         if (result instanceof NodeStatusResult.NotAnswered lost)
             throw new CommandException("Broker " + coordinator.id() + " has not responded (" + lost.detail()
                     + "); repeat the command");
-        NodeStatusResponse status = result instanceof NodeStatusResult.Answered answered ? answered.status()
-                : NodeStatusResponse.getDefaultInstance();
-        if (!status.hasBackup())
+        BackupPart part = result.part(BackupPart.class);
+        if (!part.hasBackup())
             throw new CommandException("Broker " + coordinator.id()
                     + " has no backups: it is Apache Kafka, or an earlier release");
-        return status.getBackup();
+        return part.getBackup();
     }
 
     private NodeStatusResult send(BackupRequest request) throws CommandException {

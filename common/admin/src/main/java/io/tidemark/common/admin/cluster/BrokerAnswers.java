@@ -1,10 +1,10 @@
 package io.tidemark.common.admin.cluster;
 
+import com.google.protobuf.Message;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,17 +17,17 @@ import java.util.function.Predicate;
  *
  * @param missing a sentence for each broker whose part is missing
  */
-public record BrokerAnswers(SortedMap<Integer, NodeStatusResponse> byBroker, List<String> missing) {
+public record BrokerAnswers<P>(SortedMap<Integer, P> byBroker, List<String> missing) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Asks the running brokers. An answer counts only if it {@code hasPart}. */
-    public static BrokerAnswers ask(ClusterClient cluster, NodeStatusRequest.Builder request,
-            Predicate<NodeStatusResponse> hasPart) throws CommandException {
-        BrokerAnswers answers = new BrokerAnswers(new TreeMap<>(), new ArrayList<>());
+    public static <P extends Message> BrokerAnswers<P> ask(ClusterClient cluster,
+            NodeStatusRequest.Builder request, Class<P> part, Predicate<P> hasPart) throws CommandException {
+        BrokerAnswers<P> answers = new BrokerAnswers<>(new TreeMap<>(), new ArrayList<>());
         cluster.nodeStatusClient().ask(cluster.brokers(), request.build(), TIMEOUT)
                 .forEach((broker, result) -> {
-                    if (result instanceof Answered answered && hasPart.test(answered.status()))
-                        answers.byBroker.put(broker.id(), answered.status());
+                    if (result instanceof Answered && hasPart.test(result.part(part)))
+                        answers.byBroker.put(broker.id(), result.part(part));
                     else
                         answers.missing.add("The part of broker " + broker.id() + " is missing: "
                                 + (result instanceof NotAnswered silence ? silence.detail()

@@ -2,9 +2,10 @@ package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
+import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.BrokerPlacement;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import org.apache.kafka.common.Node;
  *
  * @param statuses those of the brokers that responded
  */
-public record BrokerPlacements(List<NodeStatusResponse> statuses) {
+public record BrokerPlacements(List<StatusParts> statuses) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Asks those of the brokers that are running. */
@@ -31,23 +32,23 @@ public record BrokerPlacements(List<NodeStatusResponse> statuses) {
 
     public static BrokerPlacements of(Collection<NodeStatusResult> results) {
         return new BrokerPlacements(results.stream().filter(Answered.class::isInstance)
-                .map(each -> ((Answered) each).status()).toList());
+                .map(each -> ((Answered) each).parts()).toList());
     }
 
     /** Whether all brokers that responded are of a release with cordons. */
     public boolean isSupported() {
-        return !statuses.isEmpty() && statuses.stream().allMatch(each -> each.getPlacementsCount() > 0);
+        return !statuses.isEmpty() && statuses.stream().allMatch(each -> !all(each).isEmpty());
     }
 
     public boolean hasResponded(int id) {
-        return statuses.stream().anyMatch(each -> each.getNodeId() == id);
+        return statuses.stream().anyMatch(each -> each.node().getNodeId() == id);
     }
 
     /** Returns what a broker reports of itself, or else what the newest metadata has; empty for an unknown broker. */
     public Optional<BrokerPlacement> find(int id) {
-        return statuses.stream().filter(each -> each.getPlacementsCount() > 0)
-                .max(Comparator.comparing((NodeStatusResponse each) -> each.getNodeId() == id)
-                        .thenComparingLong(NodeStatusResponse::getMetadataOffset))
+        return statuses.stream().filter(each -> !all(each).isEmpty())
+                .max(Comparator.comparing((StatusParts each) -> each.node().getNodeId() == id)
+                        .thenComparingLong(each -> each.node().getMetadataOffset()))
                 .flatMap(each -> in(each, id));
     }
 
@@ -57,7 +58,7 @@ public record BrokerPlacements(List<NodeStatusResponse> statuses) {
     }
 
     public Stream<Integer> drainedAutomatically() {
-        return statuses.stream().flatMap(each -> each.getPlacementsList().stream())
+        return statuses.stream().flatMap(each -> all(each).stream())
                 .filter(BrokerPlacement::getDrainedAutomatically).map(BrokerPlacement::getBrokerId)
                 .distinct();
     }
@@ -74,7 +75,11 @@ public record BrokerPlacements(List<NodeStatusResponse> statuses) {
                 && !broker.getDrainedAutomatically();
     }
 
-    private static Optional<BrokerPlacement> in(NodeStatusResponse status, int id) {
-        return status.getPlacementsList().stream().filter(each -> each.getBrokerId() == id).findFirst();
+    private static Optional<BrokerPlacement> in(StatusParts status, int id) {
+        return all(status).stream().filter(each -> each.getBrokerId() == id).findFirst();
+    }
+
+    private static List<BrokerPlacement> all(StatusParts status) {
+        return status.get(BalancePart.class).getPlacementsList();
     }
 }

@@ -6,11 +6,11 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.ClientName;
 import io.tidemark.common.status.ClientOrder;
+import io.tidemark.common.status.ClientsPart;
 import io.tidemark.common.status.ClientsRequest;
 import io.tidemark.common.status.ClientsResponse;
 import io.tidemark.common.status.ConnectionStatus;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.RefusedRequest;
 import io.tidemark.common.status.TopicClient;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** The clients of all brokers. */
-public record ClusterClients(BrokerAnswers answers) {
+public record ClusterClients(BrokerAnswers<ClientsPart> answers) {
     /** A connection; a line of {@code clients list --json}. */
     public record ConnectionLine(int broker, String user, String address, int port, String listener,
             String clientId, String software, long ageMs, boolean closed,
@@ -50,8 +50,9 @@ public record ClusterClients(BrokerAnswers answers) {
             throws CommandException {
         if (!request.getTopic().isEmpty())
             cluster.topic(request.getTopic());
-        return new ClusterClients(BrokerAnswers.ask(cluster,
-                NodeStatusRequest.newBuilder().setClients(request), NodeStatusResponse::hasClients));
+        return new ClusterClients(
+                BrokerAnswers.ask(cluster, NodeStatusRequest.newBuilder().setClients(request),
+                        ClientsPart.class, ClientsPart::hasClients));
     }
 
     public List<ConnectionLine> connections() {
@@ -101,7 +102,7 @@ public record ClusterClients(BrokerAnswers answers) {
     }
 
     private Stream<ClientsResponse> parts() {
-        return answers.byBroker().values().stream().map(NodeStatusResponse::getClients);
+        return answers.byBroker().values().stream().map(ClientsPart::getClients);
     }
 
     private <T> Stream<Map.Entry<Integer, T>> all(Function<ClientsResponse, List<T>> list) {

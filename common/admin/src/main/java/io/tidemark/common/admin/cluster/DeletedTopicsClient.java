@@ -5,10 +5,10 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.status.DeletedTopicDescription;
+import io.tidemark.common.status.DeletedTopicsPart;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,8 +55,7 @@ public final class DeletedTopicsClient {
             NodeStatusResult result = ask(cluster, each,
                     DeletedTopicsRequest.newBuilder().setList(true).addAllLeavingBrokers(leaving),
                     LIST_TIMEOUT);
-            DeletedTopicsResponse listed = result instanceof NodeStatusResult.Answered answered
-                    ? answered.status().getDeletedTopics() : DeletedTopicsResponse.getDefaultInstance();
+            DeletedTopicsResponse listed = result.part(DeletedTopicsPart.class).getDeletedTopics();
             problem = result instanceof NodeStatusResult.NotAnswered silent ? silent.detail()
                     : listed.getError();
             if (problem.isEmpty())
@@ -103,7 +102,7 @@ public final class DeletedTopicsClient {
         Map<UuidValue, Map<Integer, Long>> sizes = new HashMap<>();
         BrokerAnswers.ask(cluster, NodeStatusRequest.newBuilder()
                 .setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)),
-                NodeStatusResponse::hasDeletedTopics)
+                DeletedTopicsPart.class, DeletedTopicsPart::hasDeletedTopics)
                 .byBroker().forEach((id, answer) -> answer.getDeletedTopics().getTopicsList().stream()
                         .filter(DeletedTopicDescription::hasLocalBytes)
                         .forEach(each -> sizes.computeIfAbsent(each.getTopicId(), _ -> new HashMap<>())
@@ -186,12 +185,12 @@ public final class DeletedTopicsClient {
     }
 
     private DeletedTopicsResponse change(DeletedTopicsRequest.Builder request) throws CommandException {
-        if (!(ask(cluster, broker, request, CHANGE_TIMEOUT) instanceof NodeStatusResult.Answered answered)
-                || !answered.status().hasDeletedTopics())
+        DeletedTopicsPart part = ask(cluster, broker, request, CHANGE_TIMEOUT).part(DeletedTopicsPart.class);
+        if (!part.hasDeletedTopics())
             throw new CommandException(
                     "Broker " + broker.id() + " did not respond, so it is unknown whether the change was"
                             + " made: check 'tidemark topics list --deleted'");
-        DeletedTopicsResponse response = answered.status().getDeletedTopics();
+        DeletedTopicsResponse response = part.getDeletedTopics();
         if (!response.getError().isEmpty())
             throw new CommandException(ConsoleText.sanitize(response.getError()));
         return response;

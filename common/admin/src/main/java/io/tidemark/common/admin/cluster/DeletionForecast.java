@@ -4,6 +4,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.status.DeletedTopicsPart;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.status.DeletionOutlook;
@@ -101,9 +102,9 @@ public final class DeletionForecast {
     private void add(Node broker, NodeStatusResult result) {
         if (result instanceof NodeStatusResult.NotAnswered)
             unknownBrokers.add(broker.id());
-        if (!(result instanceof NodeStatusResult.Answered answered) || !answered.status().hasDeletedTopics())
+        if (!result.part(DeletedTopicsPart.class).hasDeletedTopics())
             return;
-        DeletedTopicsResponse answer = answered.status().getDeletedTopics();
+        DeletedTopicsResponse answer = result.part(DeletedTopicsPart.class).getDeletedTopics();
         if (!answer.hasOutlook())
             unknownBrokers.add(broker.id());
         if (answer.getError().isEmpty())

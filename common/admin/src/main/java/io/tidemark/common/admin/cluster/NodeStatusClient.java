@@ -1,12 +1,12 @@
 package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -86,9 +86,9 @@ public final class NodeStatusClient {
     }
 
     private static void requireRight(NodeStatusResult result) throws CommandException {
-        if (result instanceof Answered answered && !answered.status().getMissingRight().isEmpty())
-            throw new CommandException(ConsoleText.sanitize(answered.status().getMissingRight()),
-                    new AuthorizationException(answered.status().getMissingRight()));
+        String missing = result.part(NodeStatusResponse.class).getMissingRight();
+        if (!missing.isEmpty())
+            throw new CommandException(ConsoleText.sanitize(missing), new AuthorizationException(missing));
     }
 
     private NodeStatusResult await(CompletableFuture<NodeStatusResult> pending, long deadlineMs)

@@ -9,7 +9,7 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.NotSupported;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -122,7 +122,7 @@ final class NodeStatusExchange {
         }
         long answeredAtMs = time.milliseconds();
         try {
-            return new Answered(NodeStatusResponse.parseFrom(response), askedAtMs, answeredAtMs);
+            return new Answered(StatusParts.parse(response), askedAtMs, answeredAtMs);
         } catch (InvalidProtocolBufferException e) {
             return new NotSupported();
         }

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.cluster;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.status.HostedLog;
+import io.tidemark.common.status.HostedLogsPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
 import java.util.Collection;
@@ -40,7 +41,8 @@ public final class TopicLogs {
             NodeStatusRequest request = NodeStatusRequest.newBuilder().addAllLogTopics(names).build();
             cluster.nodeStatusClient().ask(brokers, request, TIMEOUT).forEach((broker, answer) -> {
                 if (answer instanceof Answered answered)
-                    answered.status().getHostedLogs().getLogsList().forEach(log -> result.add(broker, log));
+                    answered.part(HostedLogsPart.class).getHostedLogs().getLogsList()
+                            .forEach(log -> result.add(broker, log));
                 else
                     brokers.remove(broker);
             });

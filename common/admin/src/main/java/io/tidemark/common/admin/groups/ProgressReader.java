@@ -6,9 +6,9 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.UnreadRange;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -160,7 +160,8 @@ public final class ProgressReader {
                 .limit(MAX_REQUESTS).toList()) {
             NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
             request.getGroupsBuilder().getUnreadBuilder().addAllRanges(part);
-            BrokerAnswers answers = BrokerAnswers.ask(cluster, request, NodeStatusResponse::hasGroups);
+            BrokerAnswers<GroupsPart> answers = BrokerAnswers.ask(cluster, request, GroupsPart.class,
+                    GroupsPart::hasGroups);
             answers.byBroker().values().forEach(status -> status.getGroups().getUnreadList()
                     .forEach(each -> results.put(each.toBuilder().clearResult().build(), each)));
             if (!answers.missing().isEmpty())

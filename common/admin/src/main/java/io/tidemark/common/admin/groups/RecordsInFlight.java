@@ -8,6 +8,7 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotSupported;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ShareGroupStatus;
+import io.tidemark.common.status.ShareGroupsPart;
 import io.tidemark.common.status.SharePartitionStatus;
 import java.time.Duration;
 import java.util.Collection;
@@ -46,7 +47,8 @@ public record RecordsInFlight(Map<TopicPartition, SharePartitionStatus> partitio
         String problem = null;
         for (Map.Entry<Node, NodeStatusResult> each : results.entrySet()) {
             String ofNode = switch (each.getValue()) {
-                case Answered answer -> add(group, answer.status().getShareGroupsList(), partitions);
+                case Answered answer ->
+                    add(group, answer.part(ShareGroupsPart.class).getShareGroupsList(), partitions);
                 case NotSupported _ -> notSupported();
                 case NotAnswered silent -> "Broker " + each.getKey().id()
                         + " does not report the in-flight records of its partitions: " + silent.detail();

@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.UnprotectedTopic;
+import io.tidemark.common.status.WritersPart;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,14 +19,14 @@ final class AcksFindings {
     /** The notice about the topics that were read, if any. */
     static List<HealthFinding> of(ObservedCluster cluster) {
         Set<String> reported = cluster.nodes().stream()
-                .flatMap(each -> each.reported().getUnprotectedTopicsList().stream())
+                .flatMap(each -> each.part(WritersPart.class).getUnprotectedTopicsList().stream())
                 .map(UnprotectedTopic::getTopic).collect(Collectors.toSet());
         List<String> topics = cluster.partitions().stream().map(ObservedPartition::topic)
                 .filter(reported::contains).distinct().toList();
         if (topics.isEmpty())
             return List.of();
-        boolean isCut = cluster.nodes().stream().anyMatch(
-                each -> each.reported().getUnprotectedTopicsCount() >= NodeStatusApi.MAX_UNPROTECTED_TOPICS);
+        boolean isCut = cluster.nodes().stream().anyMatch(each -> each.part(WritersPart.class)
+                .getUnprotectedTopicsCount() >= NodeStatusApi.MAX_UNPROTECTED_TOPICS);
         String names = topics.size() == 1 ? "Topic " + topics.getFirst() + " has"
                 : (isCut ? "At least " : "") + PartitionNames.ofNames(topics).counted("topic") + " have";
         return List.of(new HealthFinding("weakAcks", Severity.NOTICE, Subject.CLUSTER, null,

@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +53,7 @@ final class AgreementFindings {
     private static List<HealthFinding> versions(List<ObservedNode> nodes) {
         Map<String, List<Integer>> versions = new TreeMap<>(nodes.stream()
                 .filter(each -> each.status() != null)
-                .collect(Collectors.groupingBy(each -> each.reported().getVersion(),
+                .collect(Collectors.groupingBy(each -> each.part(NodeStatusResponse.class).getVersion(),
                         Collectors.mapping(ObservedNode::id, Collectors.toList()))));
         if (versions.size() < 2)
             return List.of();

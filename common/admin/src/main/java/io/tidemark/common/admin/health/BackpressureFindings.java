@@ -3,6 +3,7 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.HeldBackPartition;
 import io.tidemark.common.status.HeldBackPartition.Cause;
+import io.tidemark.common.status.WritersPart;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +58,7 @@ final class BackpressureFindings {
 
     private static List<SlowedPartition> slowedOn(ObservedNode node, ObservedCluster cluster) {
         Map<TopicPartition, HeldBackPartition> reported = new HashMap<>();
-        node.reported().getHeldBackPartitionsList()
+        node.part(WritersPart.class).getHeldBackPartitionsList()
                 .forEach(
                         each -> reported.put(new TopicPartition(each.getTopic(), each.getPartition()), each));
         List<SlowedPartition> slowed = new ArrayList<>();

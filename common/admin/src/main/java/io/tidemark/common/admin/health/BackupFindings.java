@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,8 +21,9 @@ final class BackupFindings {
     /** Only the coordinator counts: a former one still has its last problem. */
     static List<HealthFinding> of(ObservedCluster cluster) {
         return cluster.nodes().stream()
-                .filter(node -> node.reported().getBackup().getStatus().getCoordinatorId() == node.id())
-                .map(node -> node.reported().getBackup().getStatus()).flatMap(BackupFindings::of)
+                .flatMap(node -> Stream.of(node.part(BackupPart.class).getBackup().getStatus())
+                        .filter(status -> status.getCoordinatorId() == node.id()))
+                .flatMap(BackupFindings::of)
                 .collect(Collectors.toMap(HealthFinding::code, each -> each, (first, _) -> first,
                         LinkedHashMap::new))
                 .values().stream().toList();

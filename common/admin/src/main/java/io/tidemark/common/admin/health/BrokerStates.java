@@ -4,6 +4,7 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
 import io.tidemark.common.admin.health.BrokerState.SilenceCause;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.TroublePart;
 import io.tidemark.common.status.UnavailableBroker;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ public final class BrokerStates {
     private static Map<Integer, UnavailableBroker> unavailable(ObservedCluster cluster) {
         Map<Integer, UnavailableBroker> unavailable = new HashMap<>();
         for (ObservedNode node : cluster.nodes()) {
-            for (UnavailableBroker each : node.reported().getUnavailableBrokersList())
+            for (UnavailableBroker each : node.part(TroublePart.class).getUnavailableBrokersList())
                 unavailable.merge(each.getBrokerId(), each,
                         (one, other) -> other.getSinceMs() > one.getSinceMs() ? other : one);
         }

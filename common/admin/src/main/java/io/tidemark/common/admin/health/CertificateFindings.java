@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.ExpiringCertificate;
+import io.tidemark.common.status.ResourcesPart;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +13,8 @@ final class CertificateFindings {
     private CertificateFindings() {}
 
     static List<HealthFinding> of(ObservedCluster cluster) {
-        return cluster.nodes().stream()
-                .flatMap(node -> of(node.id(), node.reported().getExpiringCertificatesList()).stream())
+        return cluster.nodes().stream().flatMap(
+                node -> of(node.id(), node.part(ResourcesPart.class).getExpiringCertificatesList()).stream())
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.status.DamagedReplica;
+import io.tidemark.common.status.ScrubPart;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ final class DamageFindings {
         for (ObservedNode node : cluster.nodes()) {
             List<ObservedPartition> led = new ArrayList<>();
             List<ObservedPartition> followed = new ArrayList<>();
-            for (DamagedReplica each : node.reported().getDamagedReplicasList()) {
+            for (DamagedReplica each : node.part(ScrubPart.class).getDamagedReplicasList()) {
                 ObservedPartition partition = partitions
                         .get(new TopicPartition(each.getTopic(), each.getPartition()));
                 if (partition != null)

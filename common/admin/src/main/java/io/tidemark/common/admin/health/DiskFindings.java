@@ -3,6 +3,7 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.LogDirectoryDisk;
+import io.tidemark.common.status.ResourcesPart;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ final class DiskFindings {
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
             Set<String> judged = new HashSet<>();
-            for (LogDirectoryDisk disk : node.reported().getDisksList()) {
+            for (LogDirectoryDisk disk : node.part(ResourcesPart.class).getDisksList()) {
                 if (!disk.getFull() && !disk.hasFullInMs())
                     continue;
                 findings.add(disk.getFull() ? full(node.id(), disk, refusing(cluster, node, disk))

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.status.InternalTopicStatus;
+import io.tidemark.common.status.InternalTopicsPart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ final class InternalTopicFindings {
         Map<Wanted, List<String>> lacking = new LinkedHashMap<>();
         for (String topic : InternalTopics.NAMES) {
             List<InternalTopicStatus> reports = cluster.nodes().stream()
-                    .flatMap(each -> each.reported().getInternalTopicsList().stream())
+                    .flatMap(each -> each.part(InternalTopicsPart.class).getInternalTopicsList().stream())
                     .filter(each -> each.getTopic().equals(topic)).toList();
             if (reports.isEmpty())
                 continue;

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.BudgetUse;
 import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.ResourcesPart;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,8 +15,8 @@ final class MemoryFindings {
     private MemoryFindings() {}
 
     static List<HealthFinding> of(ObservedCluster cluster) {
-        return cluster.nodes().stream().flatMap(node -> node.reported().getBudgetsList().stream()
-                .flatMap(budget -> of(node.id(), budget).stream())).toList();
+        return cluster.nodes().stream().flatMap(node -> node.part(ResourcesPart.class).getBudgetsList()
+                .stream().flatMap(budget -> of(node.id(), budget).stream())).toList();
     }
 
     static Optional<HealthFinding> of(int broker, BudgetUse budget) {

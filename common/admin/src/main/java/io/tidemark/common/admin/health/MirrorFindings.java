@@ -3,6 +3,7 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.mirror.MirrorDescription;
+import io.tidemark.common.mirror.MirrorPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,7 +22,8 @@ public final class MirrorFindings {
     }
 
     static List<HealthFinding> of(ObservedCluster cluster) {
-        return cluster.nodes().stream().flatMap(node -> node.reported().getMirror().getMirrorsList().stream())
+        return cluster.nodes().stream()
+                .flatMap(node -> node.part(MirrorPart.class).getMirror().getMirrorsList().stream())
                 .filter(each -> !each.getDefinition().getEnded())
                 .collect(Collectors.groupingBy(each -> each.getDefinition().getName(), TreeMap::new,
                         Collectors.toList()))

@@ -6,6 +6,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.BrokerPlacement;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,13 +48,14 @@ public record NodeSafety(ObservedCluster cluster, long committedOffset, Set<Inte
     }
 
     private List<String> ifCurrent(Function<Led, Stream<String>> reasons) {
-        List<NodeStatusResponse> statuses = cluster.placements().statuses();
+        List<StatusParts> statuses = cluster.placements().statuses();
         if (!(cluster.quorum() instanceof Led quorum))
             return List.of("No active controller responds; 'tidemark cluster status' shows the cause");
         if (statuses.isEmpty())
             return List.of("No broker reports its status; 'tidemark cluster status' shows the cause");
-        List<Integer> behind = statuses.stream().filter(each -> each.getMetadataOffset() < committedOffset)
-                .map(NodeStatusResponse::getNodeId).toList();
+        List<Integer> behind = statuses.stream().map(StatusParts::node)
+                .filter(each -> each.getMetadataOffset() < committedOffset).map(NodeStatusResponse::getNodeId)
+                .toList();
         return behind.isEmpty() ? reasons.apply(quorum).toList()
                 : List.of("The metadata of " + Wording.named("broker", behind)
                         + " is not current; try again, or pass --wait");
@@ -130,8 +132,8 @@ public record NodeSafety(ObservedCluster cluster, long committedOffset, Set<Inte
 
     private Set<Integer> serving() {
         BrokerStates states = BrokerStates.of(cluster);
-        return cluster.nodes().stream().filter(each -> each.reported().getReady()).map(ObservedNode::id)
-                .filter(id -> states.get(id).condition() == BrokerCondition.SERVING)
+        return cluster.nodes().stream().filter(each -> each.part(NodeStatusResponse.class).getReady())
+                .map(ObservedNode::id).filter(id -> states.get(id).condition() == BrokerCondition.SERVING)
                 .collect(Collectors.toSet());
     }
 

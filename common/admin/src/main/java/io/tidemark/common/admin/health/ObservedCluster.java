@@ -1,7 +1,9 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.cluster.BrokerPlacements;
+import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.SlowDisk;
+import io.tidemark.common.status.SlowDisksPart;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +40,7 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
 
     /** What the automatic balance is doing, as far as a broker has been told; empty while it is off. */
     public Optional<String> automaticBalance() {
-        return nodes.stream().map(each -> each.reported().getAutomaticBalance())
+        return nodes.stream().map(each -> each.part(BalancePart.class).getAutomaticBalance())
                 .filter(each -> !each.isEmpty()).findFirst();
     }
 
@@ -52,7 +54,7 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
     Collection<SlowDisk> slowDisks() {
         Set<SlowDisk> worst = new TreeSet<>(
                 Comparator.comparingInt(SlowDisk::getNodeId).thenComparing(SlowDisk::getDirectory));
-        nodes.stream().flatMap(each -> each.reported().getSlowDisksList().stream())
+        nodes.stream().flatMap(each -> each.part(SlowDisksPart.class).getSlowDisksList().stream())
                 .sorted(Comparator.comparing(SlowDisk::getStalled).thenComparingLong(SlowDisk::getDurationMs)
                         .reversed())
                 .forEach(worst::add);

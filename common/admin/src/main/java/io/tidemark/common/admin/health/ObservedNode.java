@@ -1,5 +1,6 @@
 package io.tidemark.common.admin.health;
 
+import com.google.protobuf.Message;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.status.NodeStatusResponse;
@@ -26,9 +27,8 @@ public record ObservedNode(int id, String address, String rack, boolean isFenced
         return result instanceof Answered answered ? answered.status() : null;
     }
 
-    /** Returns the node's status, or one that reports nothing if the node did not answer. */
-    NodeStatusResponse reported() {
-        return result instanceof Answered answered ? answered.status()
-                : NodeStatusResponse.getDefaultInstance();
+    /** Returns a part of its response, which reports nothing if the node did not answer. */
+    <P extends Message> P part(Class<P> type) {
+        return result.part(type);
     }
 }

@@ -7,7 +7,9 @@ import io.tidemark.common.admin.health.ReplicaCause.OnStalledDisk;
 import io.tidemark.common.admin.health.ReplicaCause.OnUnavailableBroker;
 import io.tidemark.common.status.LogDirectoryDisk;
 import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.ResourcesPart;
 import io.tidemark.common.status.SlowDisk;
+import io.tidemark.common.status.TroublePart;
 import io.tidemark.common.status.TroubledPartition;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +35,7 @@ final class PartitionDiagnosis {
                 .filter(each -> each.getStalled() && !each.getMetadataLog()).toList();
         for (ObservedNode node : cluster.nodes()) {
             nodes.put(node.id(), node);
-            node.reported().getTroubledPartitionsList().forEach(this::remember);
+            node.part(TroublePart.class).getTroubledPartitionsList().forEach(this::remember);
         }
     }
 
@@ -132,7 +134,7 @@ final class PartitionDiagnosis {
         if (node == null)
             return null;
         TopicPartition name = new TopicPartition(partition.topic(), partition.partition());
-        return node.reported().getDisksList().stream().filter(LogDirectoryDisk::getFull)
+        return node.part(ResourcesPart.class).getDisksList().stream().filter(LogDirectoryDisk::getFull)
                 .map(LogDirectoryDisk::getDirectory)
                 .filter(full -> node.directories().stream()
                         .anyMatch(each -> each.path().equals(full) && each.replicas().contains(name)))

@@ -6,6 +6,8 @@ import io.tidemark.common.admin.health.ObservedQuorum.Member;
 import io.tidemark.common.admin.health.ObservedQuorum.Unknown;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.metadata.image.QuorumRecovery;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.RecoveryPart;
 import java.util.List;
 
 /** Judges the controllers. */
@@ -82,7 +84,8 @@ final class QuorumFindings {
     static List<HealthFinding> withoutVotes(ObservedCluster cluster) {
         if (!(cluster.quorum() instanceof Led led))
             return List.of();
-        List<Integer> ids = cluster.nodes().stream().filter(each -> each.reported().getHasControllerRole())
+        List<Integer> ids = cluster.nodes().stream()
+                .filter(each -> each.part(NodeStatusResponse.class).getHasControllerRole())
                 .map(ObservedNode::id)
                 .filter(id -> led.voters().stream().noneMatch(voter -> voter.id() == id))
                 .toList();
@@ -99,10 +102,12 @@ final class QuorumFindings {
 
     /** Reports a recovery that no operator has confirmed. Disks fill up meanwhile, so it is more than a notice. */
     static List<HealthFinding> unconfirmedRecovery(ObservedCluster cluster) {
-        if (cluster.nodes().stream().noneMatch(each -> each.reported().getRecoveryUnconfirmed()))
+        if (cluster.nodes().stream()
+                .noneMatch(each -> each.part(RecoveryPart.class).getRecoveryUnconfirmed()))
             return List.of();
-        List<Integer> ids = cluster.nodes().stream().filter(each -> each.reported().getUnassignedLogs() > 0)
-                .map(ObservedNode::id).toList();
+        List<Integer> ids = cluster.nodes().stream()
+                .filter(each -> each.part(RecoveryPart.class).getUnassignedLogs() > 0).map(ObservedNode::id)
+                .toList();
         String unassigned = ids.isEmpty() ? ""
                 : " It lacks logs that are on " + Wording.named("broker", ids)
                         + "; they are kept, but not served.";

@@ -1,5 +1,6 @@
 package io.tidemark.common.admin.health;
 
+import io.tidemark.common.status.RegistryPart;
 import io.tidemark.common.status.RegistryProblem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ final class RegistryFindings {
     static List<HealthFinding> of(ObservedCluster cluster) {
         Map<RegistryProblem, List<Integer>> brokers = new LinkedHashMap<>();
         for (ObservedNode node : cluster.nodes())
-            for (RegistryProblem each : node.reported().getRegistryProblemsList())
+            for (RegistryProblem each : node.part(RegistryPart.class).getRegistryProblemsList())
                 brokers.computeIfAbsent(each, _ -> new ArrayList<>()).add(node.id());
         return brokers.entrySet().stream().map(each -> of(each.getKey(), each.getValue())).toList();
     }

@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.status.RemoteStoragePart;
 import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class RemoteStorageFindings {
                 .of(tiered.stream().map(each -> read.get(partitionOf(each))).toList());
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
-            RemoteStorageStatus store = node.reported().getRemoteStorage();
+            RemoteStorageStatus store = node.part(RemoteStoragePart.class).getRemoteStorage();
             findings.addAll(of(node.id(), store,
                     store.getPartitionsList().stream().filter(each -> read.containsKey(partitionOf(each)))
                             .toList(),

@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.BackupStatus;
 import io.tidemark.common.status.UnfinishedRestores;
@@ -15,7 +16,7 @@ final class RestoreFindings {
     /** Only the broker that runs a restore knows of it, so its report counts. */
     static List<HealthFinding> of(ObservedCluster cluster) {
         List<BackupStatus> reports = cluster.nodes().stream().filter(node -> !node.isFenced())
-                .map(node -> node.reported().getBackup()).filter(BackupResponse::hasStatus)
+                .map(node -> node.part(BackupPart.class).getBackup()).filter(BackupResponse::hasStatus)
                 .map(BackupResponse::getStatus).toList();
         boolean isKnown = reports.stream().allMatch(BackupStatus::hasRestores);
         return reports.stream()

@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.SlowDisk;
+import io.tidemark.common.status.SlowDisksPart;
 import io.tidemark.common.status.StallVerdict;
 import io.tidemark.common.status.StallVerdict.Reason;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class StallFindings {
     private static Map<TopicPartition, Map<Integer, StallVerdict>> newestVerdicts(ObservedCluster cluster) {
         Map<TopicPartition, Map<Integer, StallVerdict>> newest = new HashMap<>();
         for (ObservedNode node : cluster.nodes()) {
-            for (StallVerdict verdict : node.reported().getStallVerdictsList())
+            for (StallVerdict verdict : node.part(SlowDisksPart.class).getStallVerdictsList())
                 verdict.getPartitionsList().forEach(each -> newest
                         .computeIfAbsent(new TopicPartition(verdict.getTopic(), each), _ -> new HashMap<>())
                         .merge(verdict.getBrokerId(), verdict, StallFindings::later));

@@ -14,6 +14,7 @@ import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorCreation;
 import io.tidemark.common.mirror.MirrorDescription;
 import io.tidemark.common.mirror.MirrorFinding;
+import io.tidemark.common.mirror.MirrorPart;
 import io.tidemark.common.mirror.MirrorPromotion;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
@@ -213,11 +214,11 @@ public record MirrorClient(MirrorTransport transport) {
             throws CommandException {
         if (result instanceof NotAnswered silence)
             throw unanswered(broker, silence);
-        if (!(result instanceof Answered answered) || !answered.status().hasMirror())
+        if (result == null || !result.part(MirrorPart.class).hasMirror())
             throw new CommandException(
                     "The broker at %s:%d does not support mirrors: it is not Tidemark, or an older release"
                             .formatted(broker.host(), broker.port()));
-        MirrorResponse response = answered.status().getMirror();
+        MirrorResponse response = result.part(MirrorPart.class).getMirror();
         if (response.getErrorCode() != Errors.NONE.code())
             throw new CommandException(response.getErrorMessage());
         return response;

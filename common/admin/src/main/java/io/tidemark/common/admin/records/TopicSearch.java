@@ -13,6 +13,7 @@ import io.tidemark.common.status.ScanGap;
 import io.tidemark.common.status.ScanRange;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScanResponse;
+import io.tidemark.common.status.SearchPart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,8 +125,9 @@ public final class TopicSearch {
 
     private void onResult(Node leader, NodeStatusResult result, List<ScanRange> asked)
             throws CommandException {
+        SearchPart part = result.part(SearchPart.class);
         ScanResponse response = switch (result) {
-            case Answered answered when answered.status().hasScan() -> answered.status().getScan();
+            case Answered _ when part.hasScan() -> part.getScan();
             case NotAnswered silence -> ScanResponse.newBuilder()
                     .setDelay("broker " + leader.id() + " leads it, but " + silence.detail()).build();
             default -> throw new CommandException("Broker " + leader.id()

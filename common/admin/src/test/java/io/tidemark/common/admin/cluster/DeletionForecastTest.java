@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.status.DeletedTopicDescription;
+import io.tidemark.common.status.DeletedTopicsPart;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.status.DeletionOutlook;
 import io.tidemark.common.status.DisplacedTopic;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.status.TopicOutlook;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +30,8 @@ class DeletionForecastTest {
     private static NodeStatusResult answer(DeletionOutlook.@Nullable Builder outlook) {
         DeletedTopicsResponse.Builder response = DeletedTopicsResponse.newBuilder()
                 .setRetentionMs(86_400_000);
-        return new NodeStatusResult.Answered(NodeStatusResponse.newBuilder()
-                .setDeletedTopics(outlook == null ? response : response.setOutlook(outlook)).build(), 0, 0);
+        return new NodeStatusResult.Answered(StatusParts.EMPTY.with(DeletedTopicsPart.newBuilder()
+                .setDeletedTopics(outlook == null ? response : response.setOutlook(outlook)).build()), 0, 0);
     }
 
     private static DeletionOutlook.Builder outlook(TopicOutlook.Builder topic) {

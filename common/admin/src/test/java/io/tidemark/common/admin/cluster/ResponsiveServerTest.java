@@ -3,6 +3,7 @@ package io.tidemark.common.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
@@ -24,8 +25,8 @@ class ResponsiveServerTest {
             NodeStatusResult.Reason.TIMED_OUT, "");
 
     private static NodeStatusResult answered(Node server, boolean isReady) {
-        return new NodeStatusResult.Answered(
-                NodeStatusResponse.newBuilder().setNodeId(10 + server.id()).setReady(isReady).build(), 0, 0);
+        return new NodeStatusResult.Answered(StatusParts.EMPTY.with(
+                NodeStatusResponse.newBuilder().setNodeId(10 + server.id()).setReady(isReady).build()), 0, 0);
     }
 
     @Test

@@ -7,9 +7,10 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotSupported;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ShareGroupStatus;
+import io.tidemark.common.status.ShareGroupsPart;
 import io.tidemark.common.status.SharePartitionStatus;
+import io.tidemark.common.status.StatusParts;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Node;
@@ -26,11 +27,11 @@ class RecordsInFlightTest {
     }
 
     private static NodeStatusResult answer(int count, SharePartitionStatus... partitions) {
-        return new Answered(NodeStatusResponse.newBuilder()
+        return new Answered(StatusParts.EMPTY.with(ShareGroupsPart.newBuilder()
                 .addShareGroups(ShareGroupStatus.newBuilder().setGroup("another"))
                 .addShareGroups(ShareGroupStatus.newBuilder().setGroup("pack")
                         .addAllPartitions(List.of(partitions)).setPartitionCount(count))
-                .build(), 0, 0);
+                .build()), 0, 0);
     }
 
     @Test
@@ -55,7 +56,7 @@ class RecordsInFlightTest {
         assertThat(RecordsInFlight.of("pack", Map.of(ONE, new NotSupported())).problem())
                 .contains("Apache Kafka");
         assertThat(RecordsInFlight.of("pack",
-                Map.of(ONE, new Answered(NodeStatusResponse.getDefaultInstance(), 0, 0))).problem())
+                Map.of(ONE, new Answered(StatusParts.EMPTY, 0, 0))).problem())
                 .contains("Apache Kafka");
         assertThat(RecordsInFlight.of("pack", Map.of(ONE, answer(1, partition(0, 10, 3)), TWO,
                 new NotAnswered(Reason.REFUSED, "it accepts no connections"))).problem())

@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.status.WritersPart;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ class AcksFindingsTest {
     private void report(String topic, int... nodes) {
         cluster.topic(topic, 2, 1, 1, 2, 3);
         for (int node : nodes)
-            cluster.status(node).addUnprotectedTopicsBuilder().setTopic(topic);
+            cluster.part(node, WritersPart.newBuilder()).addUnprotectedTopicsBuilder().setTopic(topic);
     }
 
     @Test

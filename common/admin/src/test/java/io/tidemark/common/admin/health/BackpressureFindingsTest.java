@@ -3,6 +3,8 @@ package io.tidemark.common.admin.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.status.HeldBackPartition;
+import io.tidemark.common.status.SlowDisksPart;
+import io.tidemark.common.status.WritersPart;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +12,8 @@ class BackpressureFindingsTest {
     private final ClusterFixture cluster = new ClusterFixture().topic("orders", 3, 1, 1, 2, 3);
 
     private HeldBackPartition.Builder hold(int partition) {
-        return cluster.status(1).addHeldBackPartitionsBuilder().setTopic("orders").setPartition(partition)
+        return cluster.part(1, WritersPart.newBuilder()).addHeldBackPartitionsBuilder().setTopic("orders")
+                .setPartition(partition)
                 .setUnreplicatedBytes(1_000_000);
     }
 
@@ -57,7 +60,8 @@ class BackpressureFindingsTest {
     @Test
     void writersAreNotBlamedForAStalledDisk() {
         hold(0).setCause(HeldBackPartition.Cause.DISK);
-        cluster.status(2).addSlowDisksBuilder().setNodeId(1).setDirectory("/data").setStalled(true);
+        cluster.part(2, SlowDisksPart.newBuilder()).addSlowDisksBuilder().setNodeId(1).setDirectory("/data")
+                .setStalled(true);
         assertThat(cluster.findings()).extracting(HealthFinding::code).containsExactly("diskStalled");
     }
 

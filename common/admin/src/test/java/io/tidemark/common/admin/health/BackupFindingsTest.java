@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,8 @@ class BackupFindingsTest {
     private final ClusterFixture cluster = new ClusterFixture();
 
     private BackupStatus.Builder backupOf(int broker) {
-        return cluster.status(broker).getBackupBuilder().getStatusBuilder().setCoordinatorId(1);
+        return cluster.part(broker, BackupPart.newBuilder()).getBackupBuilder().getStatusBuilder()
+                .setCoordinatorId(1);
     }
 
     private List<String> codes() {

@@ -8,6 +8,9 @@ import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.LogDirectoryDisk;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.RemoteStoragePart;
+import io.tidemark.common.status.ResourcesPart;
+import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.TieredPartition;
 import java.util.List;
 import java.util.Set;
@@ -174,7 +177,8 @@ class ClusterDiagnosisTest {
     @Test
     void aDiskThatFillsUpIsNamedOnce() {
         ClusterFixture fixture = new ClusterFixture().directory(2, disk(1_000 << 20, 100 << 20));
-        LogDirectoryDisk.Builder disk = fixture.status(2).addDisksBuilder().setDirectory("/data")
+        LogDirectoryDisk.Builder disk = fixture.part(2, ResourcesPart.newBuilder()).addDisksBuilder()
+                .setDirectory("/data")
                 .setTotalBytes(1_000 << 20).setFreeBytes(100 << 20).setReserveBytes(50 << 20)
                 .setFullInMs(2_400_000);
         assertThat(only(fixture.findings()).text())
@@ -191,7 +195,7 @@ class ClusterDiagnosisTest {
     void aFullDiskIsAnOutageWhereNoOtherReplicaHasRoom() {
         ClusterFixture fixture = new ClusterFixture().topic("orders", 1, 2, 1, 2, 3).directory(2,
                 new ObservedDirectory("/data", 1_000, 0, null, Set.of(new TopicPartition("orders", 0))));
-        fixture.status(2).addDisksBuilder().setDirectory("/data").setFull(true);
+        fixture.part(2, ResourcesPart.newBuilder()).addDisksBuilder().setDirectory("/data").setFull(true);
         assertThat(only(fixture.findings())).matches(each -> each.severity() == Severity.OUTAGE).matches(
                 each -> each.text().contains("It refuses new records for 1 partition that it leads"));
     }
@@ -200,7 +204,7 @@ class ClusterDiagnosisTest {
     void aFullDiskIsNamedForThePartitionsThatItRefuses() {
         ClusterFixture fixture = new ClusterFixture().topic("orders", 2, 2, 1, 2, 3).directory(2,
                 new ObservedDirectory("/data", 1_000, 0, null, Set.of(new TopicPartition("orders", 0))));
-        fixture.status(2).addDisksBuilder().setDirectory("/data").setFull(true);
+        fixture.part(2, ResourcesPart.newBuilder()).addDisksBuilder().setDirectory("/data").setFull(true);
         ObservedCluster cluster = fixture.build();
         assertThat(only(ClusterDiagnosis.of(cluster).outages()).code()).isEqualTo("diskFull");
         ObservedCluster elsewhere = cluster.with(List.of(cluster.partitions().getLast()));
@@ -215,11 +219,11 @@ class ClusterDiagnosisTest {
     void damagedRecordsAreAnOutageOnlyWhereTheLeaderHasThem() {
         ClusterFixture fixture = new ClusterFixture().topic("orders", 2, 1, 1, 2, 3);
         DamagedReplica.Builder damaged = DamagedReplica.newBuilder().setTopic("orders").setPartition(1);
-        fixture.status(2).addDamagedReplicas(damaged);
+        fixture.part(2, ScrubPart.newBuilder()).addDamagedReplicas(damaged);
         assertThat(only(fixture.findings())).matches(each -> each.severity() == Severity.DEGRADED)
                 .matches(each -> each.text()
                         .startsWith("The replica of orders-1 on broker 2 has damaged records."));
-        fixture.status(1).addDamagedReplicas(damaged)
+        fixture.part(1, ScrubPart.newBuilder()).addDamagedReplicas(damaged)
                 .addDamagedReplicas(DamagedReplica.newBuilder().setTopic("deleted"));
         assertThat(fixture.findings()).extracting(HealthFinding::code).containsExactly("damagedLeader",
                 "damagedReplica");
@@ -229,13 +233,15 @@ class ClusterDiagnosisTest {
     @Test
     void aStoreThatFailsIsNamedWithThePartitionsThatUseIt() {
         ClusterFixture fixture = new ClusterFixture().topic("orders", 2, 1, 1, 2, 3);
-        fixture.status(2).getRemoteStorageBuilder().setProblem("No connection to the store.")
+        fixture.part(2, RemoteStoragePart.newBuilder()).getRemoteStorageBuilder()
+                .setProblem("No connection to the store.")
                 .setProblemSinceMs(9_000);
         assertThat(only(fixture.findings()).text())
                 .startsWith(
                         "The remote storage fails for broker 2: No connection to the store. Check the store");
         assertThat(ClusterDiagnosis.of(fixture.build()).partitionFindings()).isEmpty();
-        TieredPartition.Builder tiered = fixture.status(1).getRemoteStorageBuilder().addPartitionsBuilder()
+        TieredPartition.Builder tiered = fixture.part(1, RemoteStoragePart.newBuilder())
+                .getRemoteStorageBuilder().addPartitionsBuilder()
                 .setTopic("orders").setPartition(1).setProblem("access is denied");
         assertThat(only(ClusterDiagnosis.of(fixture.build()).partitionFindings()))
                 .matches(each -> each.severity() == Severity.DEGRADED
@@ -249,7 +255,8 @@ class ClusterDiagnosisTest {
     @Test
     void damagedRemoteSegmentsAreNamedWithTheirPartitionAndOffsets() {
         ClusterFixture fixture = new ClusterFixture().topic("orders", 2, 1, 1, 2, 3);
-        fixture.status(1).getRemoteStorageBuilder().addPartitionsBuilder().setTopic("orders").setPartition(1)
+        fixture.part(1, RemoteStoragePart.newBuilder()).getRemoteStorageBuilder().addPartitionsBuilder()
+                .setTopic("orders").setPartition(1)
                 .setDamagedSegments(1).setDamage("offsets 5 to 9: missing object a.log");
         HealthFinding finding = only(ClusterDiagnosis.of(fixture.build()).partitionFindings());
         assertThat(finding.code()).isEqualTo("remoteSegmentsDamaged");

@@ -1,5 +1,6 @@
 package io.tidemark.common.admin.health;
 
+import com.google.protobuf.Message;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
@@ -8,9 +9,12 @@ import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.admin.health.ObservedQuorum.Member;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.StatusParts;
+import io.tidemark.common.status.TroublePart;
 import io.tidemark.common.status.TroubledPartition;
 import io.tidemark.common.status.UnavailableBroker;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +27,7 @@ final class ClusterFixture {
     private static final long UPTIME_MS = 7_200_000;
 
     private final Map<Integer, NodeStatusResponse.Builder> statuses = new TreeMap<>();
+    private final Map<Integer, Map<Class<?>, Message.Builder>> parts = new TreeMap<>();
     private final Map<Integer, NotAnswered> dead = new TreeMap<>();
     private final Map<Integer, ObservedDirectory> directories = new TreeMap<>();
     private final Set<Integer> fenced = new java.util.TreeSet<>();
@@ -79,17 +84,18 @@ final class ClusterFixture {
 
     /** The other nodes say that a broker is unavailable. */
     ClusterFixture unavailable(int id, boolean isStopping, long sinceMs) {
-        statuses.forEach((other, status) -> {
+        statuses.keySet().forEach(other -> {
             if (other != id)
-                status.addUnavailableBrokers(UnavailableBroker.newBuilder().setBrokerId(id)
-                        .setInControlledShutdown(isStopping).setSinceMs(sinceMs));
+                part(other, TroublePart.newBuilder())
+                        .addUnavailableBrokers(UnavailableBroker.newBuilder().setBrokerId(id)
+                                .setInControlledShutdown(isStopping).setSinceMs(sinceMs));
         });
         return this;
     }
 
     /** A node says that a replica is out of sync. */
     ClusterFixture outOfSync(int reporter, String topic, int partition, OutOfSyncReplica replica) {
-        status(reporter)
+        part(reporter, TroublePart.newBuilder())
                 .addTroubledPartitions(TroubledPartition.newBuilder().setTopic(topic).setPartition(partition)
                         .addOutOfSync(replica));
         return this;
@@ -97,6 +103,20 @@ final class ClusterFixture {
 
     NodeStatusResponse.Builder status(int id) {
         return java.util.Objects.requireNonNull(statuses.get(id));
+    }
+
+    /** Returns a part of a node's response, which is {@code empty} at first. */
+    @SuppressWarnings("unchecked")
+    <B extends Message.Builder> B part(int id, B empty) {
+        return (B) parts.computeIfAbsent(id, _ -> new HashMap<>()).computeIfAbsent(empty.getClass(),
+                _ -> empty);
+    }
+
+    private StatusParts response(int id) {
+        StatusParts response = StatusParts.EMPTY.with(status(id).build());
+        for (Message.Builder each : parts.getOrDefault(id, Map.of()).values())
+            response = response.with(each.build());
+        return response;
     }
 
     ClusterFixture directory(int id, ObservedDirectory directory) {
@@ -123,7 +143,7 @@ final class ClusterFixture {
     ObservedCluster build() {
         List<ObservedNode> nodes = statuses.entrySet().stream().map(each -> {
             NodeStatusResult result = dead.containsKey(each.getKey()) ? dead.get(each.getKey())
-                    : new Answered(each.getValue().build(), NOW_MS - 5, NOW_MS + 5);
+                    : new Answered(response(each.getKey()), NOW_MS - 5, NOW_MS + 5);
             return new ObservedNode(each.getKey(), "host-" + each.getKey() + ":9092",
                     racks.get(each.getKey() - 1),
                     fenced.contains(each.getKey()), result,

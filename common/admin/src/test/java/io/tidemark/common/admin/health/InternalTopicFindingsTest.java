@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.status.InternalTopicsPart;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,8 +14,8 @@ class InternalTopicFindingsTest {
     private List<HealthFinding> withOneReplica(int configuredFactor) {
         for (String topic : List.of("__consumer_offsets", "_schemas")) {
             cluster.partition(new ObservedPartition(topic, 0, 1, List.of(1), List.of(1)), 1);
-            cluster.status(1).addInternalTopicsBuilder().setTopic(topic);
-            cluster.status(2).addInternalTopicsBuilder().setTopic(topic)
+            cluster.part(1, InternalTopicsPart.newBuilder()).addInternalTopicsBuilder().setTopic(topic);
+            cluster.part(2, InternalTopicsPart.newBuilder()).addInternalTopicsBuilder().setTopic(topic)
                     .setConfiguredFactor(configuredFactor);
         }
         return InternalTopicFindings.of(cluster.build());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.status.SlowDisk;
+import io.tidemark.common.status.SlowDisksPart;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -13,7 +14,8 @@ class LatencyFindingsTest {
     private final ClusterFixture cluster = new ClusterFixture();
 
     private SlowDisk.Builder report(int by, int about) {
-        return cluster.status(by).addSlowDisksBuilder().setNodeId(about).setDirectory("/data")
+        return cluster.part(by, SlowDisksPart.newBuilder()).addSlowDisksBuilder().setNodeId(about)
+                .setDirectory("/data")
                 .setOperation(SlowDisk.Operation.FSYNC).setDurationMs(4_000);
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
+import io.tidemark.common.status.BalancePart;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -79,7 +80,8 @@ class NodeSafetyTest {
 
     private void place(int broker, int replicas, boolean isCordoned) {
         for (int id = 1; id <= 3; id++)
-            cluster.status(id).addPlacementsBuilder().setBrokerId(broker).setReplicas(replicas)
+            cluster.part(id, BalancePart.newBuilder()).addPlacementsBuilder().setBrokerId(broker)
+                    .setReplicas(replicas)
                     .setCordoned(isCordoned);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.admin.health.ObservedQuorum.Lost;
 import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.ResourcesPart;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -57,7 +58,7 @@ class PartitionFindingsTest {
                                 .build())
                 .directory(2, new ObservedDirectory("/disk-2", 1_000, 1, null,
                         Set.of(new TopicPartition("orders", 3))));
-        fixture.status(2).addDisksBuilder().setDirectory("/disk-2").setFull(true);
+        fixture.part(2, ResourcesPart.newBuilder()).addDisksBuilder().setDirectory("/disk-2").setFull(true);
         assertThat(explain(fixture))
                 .contains("the disk of broker 2 with /disk-2 is full.", "Lower retention.ms",
                         "when there is room")

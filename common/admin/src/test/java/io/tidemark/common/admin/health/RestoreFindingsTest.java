@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupStatus;
 import io.tidemark.common.status.UnfinishedRestores;
 import java.util.List;
@@ -14,7 +15,8 @@ class RestoreFindingsTest {
     private final ClusterFixture cluster = new ClusterFixture();
 
     private BackupStatus.Builder backupOf(int broker) {
-        return cluster.status(broker).getBackupBuilder().getStatusBuilder().setRestoringTopicCount(1);
+        return cluster.part(broker, BackupPart.newBuilder()).getBackupBuilder().getStatusBuilder()
+                .setRestoringTopicCount(1);
     }
 
     private List<HealthFinding> findings() {

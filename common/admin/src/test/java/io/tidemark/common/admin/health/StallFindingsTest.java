@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.status.SlowDisksPart;
 import io.tidemark.common.status.StallVerdict;
 import io.tidemark.common.status.StallVerdict.Reason;
 import java.util.List;
@@ -13,7 +14,8 @@ class StallFindingsTest {
     private final ClusterFixture cluster = new ClusterFixture().topic("orders", 3, 1, 1, 2, 3);
 
     private StallVerdict.Builder relay(int by, Reason reason, long stalledMs) {
-        return cluster.status(by).addStallVerdictsBuilder().setBrokerId(1).setTopic("orders").addPartitions(0)
+        return cluster.part(by, SlowDisksPart.newBuilder()).addStallVerdictsBuilder().setBrokerId(1)
+                .setTopic("orders").addPartitions(0)
                 .setReason(reason).setStalledMs(stalledMs).setUntilMs(8_300);
     }
 
@@ -67,7 +69,8 @@ class StallFindingsTest {
     @Test
     void aLeaderWithoutOtherReplicasIsExplainedWithoutAVerdict() {
         cluster.partition(new ObservedPartition("single", 0, 1, List.of(1), List.of(1)), 1);
-        cluster.status(2).addSlowDisksBuilder().setNodeId(1).setDirectory("/data").setStalled(true)
+        cluster.part(2, SlowDisksPart.newBuilder()).addSlowDisksBuilder().setNodeId(1).setDirectory("/data")
+                .setStalled(true)
                 .setDurationMs(4_000);
         assertThat(cluster.findings()).filteredOn(each -> each.code().equals("stalledLeaderStays"))
                 .singleElement().extracting(HealthFinding::text).asString()

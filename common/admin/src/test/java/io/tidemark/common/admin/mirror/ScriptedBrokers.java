@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.mirror.MirrorDescription;
+import io.tidemark.common.mirror.MirrorPart;
 import io.tidemark.common.mirror.MirrorPromotion;
 import io.tidemark.common.mirror.MirrorRecopy;
 import io.tidemark.common.mirror.MirrorRequest;
@@ -17,7 +18,7 @@ import io.tidemark.common.mirror.MirroredTopicDescription;
 import io.tidemark.common.mirror.SourceReport;
 import io.tidemark.common.mirror.SourceTopic;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,11 +88,11 @@ public final class ScriptedBrokers implements MirrorTransport {
     private NodeStatusResult answer(Node broker) {
         if (broker.id() == 1 && isSecondDown)
             return new NotAnswered(NodeStatusResult.Reason.REFUSED, "it accepts no connections");
-        return new Answered(
-                NodeStatusResponse.newBuilder()
+        return new Answered(StatusParts.EMPTY.with(
+                MirrorPart.newBuilder()
                         .setMirror(MirrorResponse.newBuilder().addMirrors(broker.id() == 0 ? first : second)
                                 .setSource(SourceReport.newBuilder().addTopics(source)))
-                        .build(),
+                        .build()),
                 nowMs, nowMs);
     }
 

@@ -6,6 +6,7 @@ import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
+import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.TidemarkCluster;
@@ -137,7 +138,7 @@ class AutomaticBalanceIT {
                 NodeStatusRequest.newBuilder().setIncludeCluster(true).build(), Duration.ofSeconds(5))
                 .get(node);
         if (result instanceof Answered answered)
-            return answered.status().getAutomaticBalance();
+            return answered.part(BalancePart.class).getAutomaticBalance();
         throw new AssertionError("Broker " + id + " does not answer: " + result);
     }
 

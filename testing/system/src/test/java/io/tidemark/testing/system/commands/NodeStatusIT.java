@@ -11,8 +11,9 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
 import io.tidemark.common.admin.health.ObservedCluster;
 import io.tidemark.common.admin.health.read.ClusterReader;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.StatusParts;
+import io.tidemark.common.status.TroublePart;
 import io.tidemark.common.status.TroubledPartition;
 import io.tidemark.common.status.UnavailableBroker;
 import io.tidemark.testing.cluster.Pause;
@@ -51,27 +52,31 @@ class NodeStatusIT {
             try (ClusterClient client = connect(address(cluster, 3))) {
                 client.await(
                         client.admin().createTopics(List.of(new NewTopic("orders", 6, (short) 3))).all());
-                NodeStatusResponse well = awaitStatus(client, cluster, NodeStatusResponse::getReady);
-                assertThat(well.getNodeId()).isEqualTo(3);
-                assertThat(well.getTroubledPartitionCount()).isZero();
+                StatusParts well = awaitStatus(client, cluster, status -> status.node().getReady());
+                assertThat(well.node().getNodeId()).isEqualTo(3);
+                assertThat(trouble(well).getTroubledPartitionCount()).isZero();
                 while (health(address(cluster, 3), "ready") != 0)
                     Pause.ms(POLL_MS);
 
                 cluster.process(1).kill();
-                NodeStatusResponse one = awaitStatus(client, cluster,
-                        status -> status.getReady() && status.getTroubledPartitionCount() == 6);
-                assertThat(one.getUnavailableBrokersList()).extracting(UnavailableBroker::getBrokerId)
+                StatusParts one = awaitStatus(client, cluster,
+                        status -> status.node().getReady()
+                                && trouble(status).getTroubledPartitionCount() == 6);
+                assertThat(trouble(one).getUnavailableBrokersList())
+                        .extracting(UnavailableBroker::getBrokerId)
                         .containsExactly(1);
-                assertThat(one.getTroubledPartitionsList()).allSatisfy(partition -> lacks(partition, 1));
+                assertThat(trouble(one).getTroubledPartitionsList())
+                        .allSatisfy(partition -> lacks(partition, 1));
 
                 cluster.process(2).kill();
-                NodeStatusResponse last = awaitStatus(client, cluster,
-                        status -> !status.getReady() && status.getUnavailableBrokersCount() == 2);
-                assertThat(last.getNotReadyBecause(0))
+                StatusParts last = awaitStatus(client, cluster,
+                        status -> !status.node().getReady()
+                                && trouble(status).getUnavailableBrokersCount() == 2);
+                assertThat(last.node().getNotReadyBecause(0))
                         .startsWith("No active controller has responded");
-                assertThat(last.getControllerSilentMs()).isPositive();
-                assertThat(last.getHasControllerRole()).isTrue();
-                assertThat(last.getTroubledPartitionsList()).hasSize(6)
+                assertThat(last.node().getControllerSilentMs()).isPositive();
+                assertThat(last.node().getHasControllerRole()).isTrue();
+                assertThat(trouble(last).getTroubledPartitionsList()).hasSize(6)
                         .allSatisfy(partition -> lacks(partition, 1, 2))
                         .anyMatch(TroubledPartition::getLeaderless);
                 assertThat(ask(client, cluster, 1)).isInstanceOfSatisfying(NotAnswered.class,
@@ -123,14 +128,18 @@ class NodeStatusIT {
         return CommandLine.populateCommand(new ClusterOptions(), "--bootstrap-server", address).connect();
     }
 
+    private static TroublePart trouble(StatusParts status) {
+        return status.get(TroublePart.class);
+    }
+
     /** Asks node 3 until its response is as expected. */
-    private static NodeStatusResponse awaitStatus(ClusterClient client, TidemarkCluster cluster,
-            Predicate<NodeStatusResponse> expected) throws Exception {
+    private static StatusParts awaitStatus(ClusterClient client, TidemarkCluster cluster,
+            Predicate<StatusParts> expected) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (true) {
             NodeStatusResult result = ask(client, cluster, 3);
-            if (result instanceof Answered answered && expected.test(answered.status()))
-                return answered.status();
+            if (result instanceof Answered answered && expected.test(answered.parts()))
+                return answered.parts();
             assertThat(System.nanoTime()).as("%s", result).isLessThan(deadline);
             Pause.ms(POLL_MS);
         }

@@ -8,6 +8,7 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.NotSupported;
 import io.tidemark.common.admin.health.ObservedQuorum.Lost;
 import io.tidemark.common.admin.health.ObservedQuorum.Unknown;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.StatusParts;
 import java.util.List;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
@@ -17,8 +18,10 @@ import org.junit.jupiter.api.Test;
 
 class QuorumReaderTest {
     private static NodeStatusResult status(boolean isReady, long silentMs) {
-        return new Answered(NodeStatusResponse.newBuilder().setReady(isReady).setControllerSilentMs(silentMs)
-                .addAllVoterIds(List.of(1, 2, 3)).build(), 0, 0);
+        return new Answered(StatusParts.EMPTY
+                .with(NodeStatusResponse.newBuilder().setReady(isReady).setControllerSilentMs(silentMs)
+                        .addAllVoterIds(List.of(1, 2, 3)).build()),
+                0, 0);
     }
 
     private static KafkaFutureImpl<QuorumInfo> failed(Exception cause) {

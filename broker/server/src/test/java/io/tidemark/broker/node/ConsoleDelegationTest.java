@@ -18,6 +18,7 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.peer.PeerNetwork;
 import io.tidemark.common.status.HostedLog;
+import io.tidemark.common.status.HostedLogsPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.common.system.SystemClock;
@@ -233,7 +234,8 @@ class ConsoleDelegationTest {
             assertThat(cluster.nodeStatusClient()
                     .ask(List.of(clients.self()), request, Duration.ofSeconds(30)).values()).singleElement()
                     .isInstanceOfSatisfying(NodeStatusResult.Answered.class,
-                            answer -> assertThat(answer.status().getHostedLogs().getLogsList())
+                            answer -> assertThat(
+                                    answer.part(HostedLogsPart.class).getHostedLogs().getLogsList())
                                     .extracting(HostedLog::getTopic).containsExactly("named"));
         }
     }

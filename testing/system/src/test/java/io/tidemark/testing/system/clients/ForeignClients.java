@@ -108,15 +108,19 @@ final class ForeignClients {
 
     private ForeignClient go(Library library, String itsPackage)
             throws IOException, InterruptedException, NotInstalled {
-        DebianPackages packages = installations.debian("go", GO_RELEASE,
-                List.of("golang-go", SARAMA_PACKAGE, KAFKA_GO_PACKAGE, "golang-github-xdg-go-scram-dev"));
+        DebianPackages packages = goPackages();
         Path program = installations.goProgram("go-client", packages,
                 Command.entries(sources.resolve("go/client")));
         return new ClientProgram(Command.in(folder, program.toString(), library.toString())
                 .withEnvironment(Map.of("LIBRARY_VERSION", packages.version(itsPackage))));
     }
 
-    private DebianPackages debian() throws IOException, InterruptedException, NotInstalled {
+    DebianPackages goPackages() throws IOException, InterruptedException, NotInstalled {
+        return installations.debian("go", GO_RELEASE,
+                List.of("golang-go", SARAMA_PACKAGE, KAFKA_GO_PACKAGE, "golang-github-xdg-go-scram-dev"));
+    }
+
+    DebianPackages debian() throws IOException, InterruptedException, NotInstalled {
         return installations.debian("debian", DEBIAN);
     }
 

@@ -45,6 +45,9 @@ class SharedClusterIT {
     }
 
     @Nested
+    class OfExamples extends ExampleCases {}
+
+    @Nested
     class OfForeignClients extends ForeignClientCases {}
 
     @Nested

@@ -84,6 +84,11 @@ final class ComposedCluster implements AutoCloseable {
         return image;
     }
 
+    /** The name by which {@code docker compose} finds the containers. */
+    String project() {
+        return project;
+    }
+
     /** The network in which containers reach the nodes. */
     String network() {
         return project + "_tidemark";

@@ -4,6 +4,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.ForwardingDisk;
 import io.tidemark.common.port.ForwardingDiskFile;
+import io.tidemark.common.port.IoSupplier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ final class MeteredDisk extends ForwardingDisk {
         this.latency = latency;
     }
 
-    private DiskFile metered(Path file, OperationMeter.Call<DiskFile> open) throws IOException {
+    private DiskFile metered(Path file, IoSupplier<DiskFile> open) throws IOException {
         DirectoryMeters meters = latency.metersOf(file);
         return new MeteredFile(meters.of(MeteredOperation.FILE).call(open), meters);
     }

@@ -1,6 +1,8 @@
 package io.tidemark.broker.latency;
 
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.IoAction;
+import io.tidemark.common.port.IoSupplier;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -24,16 +26,6 @@ final class OperationMeter {
     private static final int SLOT_STRIDE = 8;
     private static final int NO_SLOT = -1;
     private static final long FREE = 0;
-
-    /** A call of the disk. */
-    interface Call<T> {
-        T run() throws IOException;
-    }
-
-    /** A call without a result. */
-    interface Action {
-        void run() throws IOException;
-    }
 
     /** The slow operations since the last recovery. */
     private record SlowStreak(long count, long totalNanos, long lastEndNanos) {
@@ -66,7 +58,7 @@ final class OperationMeter {
         return clock.monotonicNanos() - originNanos;
     }
 
-    <T> T call(Call<T> operation) throws IOException {
+    <T> T call(IoSupplier<T> operation) throws IOException {
         long beginNanos = nowNanos();
         int slot = claimSlot(beginNanos);
         try {
@@ -76,7 +68,7 @@ final class OperationMeter {
         }
     }
 
-    void run(Action operation) throws IOException {
+    void run(IoAction operation) throws IOException {
         long beginNanos = nowNanos();
         int slot = claimSlot(beginNanos);
         try {

@@ -4,6 +4,8 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.ForwardingDisk;
 import io.tidemark.common.port.ForwardingDiskFile;
+import io.tidemark.common.port.IoAction;
+import io.tidemark.common.port.IoSupplier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -34,16 +36,6 @@ public final class BallastDisk extends ForwardingDisk {
 
     private static final int MAX_ATTEMPTS = 4;
     private static final int PIECE_BYTES = 1 << 20;
-
-    /** An operation that may need space. */
-    private interface Operation<T extends @Nullable Object> {
-        T run() throws IOException;
-    }
-
-    /** An operation without a result. */
-    private interface Step {
-        void run() throws IOException;
-    }
 
     private final Set<Path> directories = ConcurrentHashMap.newKeySet();
 
@@ -98,7 +90,7 @@ public final class BallastDisk extends ForwardingDisk {
      *
      * @param directory the directory with ballast in which the operation writes, if any
      */
-    private <T extends @Nullable Object> T complete(@Nullable Path directory, Operation<T> operation)
+    private <T extends @Nullable Object> T complete(@Nullable Path directory, IoSupplier<T> operation)
             throws IOException {
         for (int attempt = 1;; attempt++) {
             int before = releases;
@@ -113,7 +105,7 @@ public final class BallastDisk extends ForwardingDisk {
         }
     }
 
-    private void completeStep(@Nullable Path directory, Step step) throws IOException {
+    private void completeStep(@Nullable Path directory, IoAction step) throws IOException {
         complete(directory, () -> {
             step.run();
             return null;

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.IoAction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -107,7 +108,7 @@ final class QueuedFile implements DiskFile {
         return !queue.isOnShard();
     }
 
-    private void enqueue(ByteBuf copy, WriteQueue.FileWrite write) throws IOException {
+    private void enqueue(ByteBuf copy, IoAction write) throws IOException {
         if (isWrittenDirectly()) {
             try {
                 awaitWrites();

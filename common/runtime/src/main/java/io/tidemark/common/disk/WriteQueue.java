@@ -2,6 +2,7 @@ package io.tidemark.common.disk;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.port.IoAction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,11 +26,6 @@ final class WriteQueue {
 
     /** The shard waits for submitted writes once their copies take this much direct memory. */
     static final int MAX_SUBMITTED_BYTES = 512 << 10;
-
-    /** A change of a file. */
-    interface FileWrite {
-        void run() throws IOException;
-    }
 
     private final Shard shard;
     private final DiskThreads threads;
@@ -93,7 +89,7 @@ final class WriteQueue {
      * @param copiedBytes the memory that it holds
      * @param cleanup runs after it, also if it fails or is skipped
      */
-    void add(Path file, int copiedBytes, FileWrite write, Runnable cleanup) throws IOException {
+    void add(Path file, int copiedBytes, IoAction write, Runnable cleanup) throws IOException {
         boolean isAlone = !isSubmitting && !isBlocked && failure == null;
         files.add(file);
         writes++;
@@ -111,7 +107,7 @@ final class WriteQueue {
             keepLimits();
     }
 
-    private void run(FileWrite write) {
+    private void run(IoAction write) {
         try {
             if (failure == null)
                 write.run();

@@ -3,9 +3,9 @@ package io.tidemark.deploy.restore;
 import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.broker.catalog.CatalogOffsets;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore.IncompleteUpload;
-import io.tidemark.replication.objectstore.ObjectStore.Removal;
 import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.replication.objectstore.StoreHealth;
 import io.tidemark.replication.tier.ObjectNames;
@@ -37,7 +37,7 @@ public final class OrphanSearch {
     private static final int MAX_ATTEMPTS = 5;
 
     /** Objects in one folder, why they can go, and how. */
-    public record Orphans(String folder, String reason, List<StoredObject> objects, Removal removal) {
+    public record Orphans(String folder, String reason, List<StoredObject> objects, IoAction removal) {
         public long bytes() {
             return objects.stream().mapToLong(StoredObject::size).sum();
         }

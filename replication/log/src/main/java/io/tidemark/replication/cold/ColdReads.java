@@ -4,6 +4,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.pages.CachedPages;
 import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.pages.ReadThreads;
@@ -42,11 +43,6 @@ public final class ColdReads {
     public interface RepeatableRead<T, E extends Exception> {
         @Nullable
         T run() throws E;
-    }
-
-    /** Work that reads a whole file and cannot be abandoned. */
-    public interface WholeScan {
-        void run() throws IOException;
     }
 
     private record Loading(Clock clock, ClosedFiles closedFiles,
@@ -151,8 +147,8 @@ public final class ColdReads {
                 : new CachedScan(file, pages, size);
     }
 
-    /** Declares a whole file for the running attempt, and then runs work whose reads block. */
-    public void scanWhole(SharedFile file, long size, WholeScan work) throws IOException {
+    /** Declares a whole file for the running attempt, and then runs work that blocks and cannot be abandoned. */
+    public void scanWhole(SharedFile file, long size, IoAction work) throws IOException {
         ReadAttempt suspended = running();
         CachedPages pages = Objects.requireNonNull(file.pages());
         if (!pages.isCached(0, size))

@@ -2,6 +2,7 @@ package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.LogRetirement;
@@ -276,7 +277,7 @@ public final class KeptLogs {
         logs.remove(topicId);
     }
 
-    private static void change(LogDirectory directory, LogDirectory.CheckpointWrite change) {
+    private static void change(LogDirectory directory, IoAction change) {
         try {
             if (directory.failure() == null)
                 change.run();

@@ -1,5 +1,6 @@
 package io.tidemark.replication.directory;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
@@ -138,7 +139,7 @@ final class LogDirectories {
         tryWrite(directory, directory::checkpoint);
     }
 
-    private static void tryWrite(LogDirectory directory, LogDirectory.CheckpointWrite write) {
+    private static void tryWrite(LogDirectory directory, IoAction write) {
         try {
             write.run();
         } catch (IOException e) {

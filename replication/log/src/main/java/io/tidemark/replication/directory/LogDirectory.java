@@ -3,6 +3,7 @@ package io.tidemark.replication.directory;
 import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.checkpoint.DurableDirectory;
 import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
@@ -335,13 +336,8 @@ public final class LogDirectory implements AutoCloseable {
         return checkpointer;
     }
 
-    /** A write of checkpoints. */
-    interface CheckpointWrite {
-        void run() throws IOException;
-    }
-
     /** For writes that are tried again. A checkpoint is replaced atomically, so a lack of space damages nothing. */
-    private void writeIfRoom(CheckpointWrite action) throws IOException {
+    private void writeIfRoom(IoAction action) throws IOException {
         write(() -> {
             try {
                 action.run();
@@ -353,7 +349,7 @@ public final class LogDirectory implements AutoCloseable {
         });
     }
 
-    private void write(CheckpointWrite action) throws IOException {
+    private void write(IoAction action) throws IOException {
         if (failure != null)
             return;
         checkpointLock.lock();

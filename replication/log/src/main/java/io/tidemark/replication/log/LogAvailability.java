@@ -1,5 +1,7 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.common.port.IoAction;
+import io.tidemark.common.port.IoSupplier;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.record.DamagedLogException;
 import java.io.IOException;
@@ -10,16 +12,6 @@ import org.jspecify.annotations.Nullable;
  * while its directory is renamed. All work on its files passes through here. Owned by the log's thread.
  */
 final class LogAvailability {
-    /** An operation on files with a result. */
-    interface DiskWork<T extends @Nullable Object> {
-        T run() throws IOException;
-    }
-
-    /** An operation on files without a result. */
-    interface DiskStep {
-        void run() throws IOException;
-    }
-
     private final SegmentFiles files;
     private @Nullable IOException failure;
     private boolean isRetired;
@@ -73,7 +65,7 @@ final class LogAvailability {
     }
 
     /** Runs an operation and takes the log offline if it fails. Code that runs for every batch does this inline. */
-    <T extends @Nullable Object> T onDisk(DiskWork<T> work) {
+    <T extends @Nullable Object> T onDisk(IoSupplier<T> work) {
         checkOnline();
         try {
             return work.run();
@@ -83,7 +75,7 @@ final class LogAvailability {
     }
 
     /** As {@link #onDisk}, for an operation without a result. */
-    void doOnDisk(DiskStep step) {
+    void doOnDisk(IoAction step) {
         checkOnline();
         try {
             step.run();
@@ -93,7 +85,7 @@ final class LogAvailability {
     }
 
     /** As {@link #onDisk}, but damage is reported to the caller and leaves the log online. */
-    <T extends @Nullable Object> T lookUp(DiskWork<T> work) throws DamagedLogException {
+    <T extends @Nullable Object> T lookUp(IoSupplier<T> work) throws DamagedLogException {
         checkOnline();
         try {
             return work.run();

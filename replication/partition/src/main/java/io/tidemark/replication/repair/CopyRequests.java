@@ -1,5 +1,6 @@
 package io.tidemark.replication.repair;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +26,7 @@ final class CopyRequests implements AutoCloseable {
     private final RepairedReplica replica;
     private final PartitionLog log;
     private final RepairSource source;
-    private final BiConsumer<RepairedReplica.BlockingWork, Runnable> onIo;
+    private final BiConsumer<IoAction, Runnable> onIo;
     private final Set<Integer> excluded = new HashSet<>();
     private @Nullable CopyReview review;
     private boolean hasRefused;
@@ -35,7 +36,7 @@ final class CopyRequests implements AutoCloseable {
      * @param onIo runs work on an I/O thread, and then the task on the shard if the attempt goes on
      */
     CopyRequests(RepairedReplica replica, RepairSource source,
-            BiConsumer<RepairedReplica.BlockingWork, Runnable> onIo) {
+            BiConsumer<IoAction, Runnable> onIo) {
         this.replica = replica;
         this.log = replica.log();
         this.source = source;

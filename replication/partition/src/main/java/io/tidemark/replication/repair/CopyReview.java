@@ -1,5 +1,6 @@
 package io.tidemark.replication.repair;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.compaction.KeyOffsets;
@@ -50,10 +51,6 @@ final class CopyReview implements AutoCloseable {
         COMPARING,
         /** None: the copy can be filtered. */
         DONE
-    }
-
-    private interface Step {
-        void run() throws IOException;
     }
 
     private final int brokerId;
@@ -361,7 +358,7 @@ final class CopyReview implements AutoCloseable {
     }
 
     /** Decompressors throw any exception, and an {@link IOException} would count as a failure of the disk. */
-    private static void guarded(Step step) {
+    private static void guarded(IoAction step) {
         try {
             step.run();
         } catch (UnusableCopyException e) {

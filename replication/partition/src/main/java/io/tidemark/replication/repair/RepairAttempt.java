@@ -1,5 +1,6 @@
 package io.tidemark.replication.repair;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogOfflineException;
@@ -76,7 +77,7 @@ final class RepairAttempt {
     private final Consumer<RepairOutcome> onEnd;
     private final CopyRequests copies;
     private final ByteBuffer window = ByteBuffer.allocate(BatchScanner.WHOLE_WINDOW_BYTES);
-    private final List<RepairedReplica.BlockingWork> closers = new ArrayList<>(0);
+    private final List<IoAction> closers = new ArrayList<>(0);
     private final List<Runnable> whenStopped = new ArrayList<>(0);
 
     /**
@@ -139,7 +140,7 @@ final class RepairAttempt {
     }
 
     private void closeFiles() throws IOException {
-        for (RepairedReplica.BlockingWork each : closers)
+        for (IoAction each : closers)
             each.run();
     }
 
@@ -419,7 +420,7 @@ final class RepairAttempt {
 
     // ---- threads and failures
 
-    private void onIo(RepairedReplica.BlockingWork work, Runnable then) {
+    private void onIo(IoAction work, Runnable then) {
         if (!(state instanceof Step step))
             throw replica.fault("uses an I/O thread in state " + nameOf(state));
         state = new OnIo();

@@ -1,5 +1,6 @@
 package io.tidemark.replication.repair;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
@@ -9,18 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The replica whose log is repaired. Called on its shard. */
 public interface RepairedReplica {
-    /** Work that may block, for an I/O thread. */
-    interface BlockingWork {
-        void run() throws IOException;
-    }
-
     TopicIdPartition partition();
 
     /** The present log: another one after a move to another directory. */
     PartitionLog log();
 
     /** Runs work on an I/O thread, and afterwards {@code then} on the shard with its failure, or null. */
-    void onIo(BlockingWork work, Consumer<@Nullable IOException> then);
+    void onIo(IoAction work, Consumer<@Nullable IOException> then);
 
     /** Writes the checkpoints of the log's directory; on an I/O thread. */
     void checkpoint() throws IOException;

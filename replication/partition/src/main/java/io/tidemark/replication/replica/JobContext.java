@@ -2,6 +2,7 @@ package io.tidemark.replication.replica;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.TimeSlice;
 import java.io.IOException;
@@ -18,11 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimits limits,
         DiskTurns diskTurns) {
-    /** Work that may block, for an I/O thread. */
-    public interface BlockingWork {
-        void run() throws IOException;
-    }
-
     /** Blocking work that can stop after a {@link TimeSlice}, and continue later. */
     interface SlicedWork {
         /** Returns whether the work is complete. */
@@ -39,14 +35,14 @@ public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimit
     }
 
     /** As {@link #onIo(Runnable)}; afterwards runs {@code then} on the shard with the work's failure, or null. */
-    public void onIo(BlockingWork work, Consumer<@Nullable IOException> then) {
+    public void onIo(IoAction work, Consumer<@Nullable IOException> then) {
         onIo(() -> {
             IOException failure = failureOf(work);
             shard.execute(() -> then.accept(failure));
         });
     }
 
-    /** As {@link #onIo(BlockingWork, Consumer)}, but the tasks that wait for a thread run between the slices. */
+    /** As {@link #onIo(IoAction, Consumer)}, but the tasks that wait for a thread run between the slices. */
     void onIoInSlices(SlicedWork work, Consumer<@Nullable IOException> then) {
         onIo(() -> runSlices(work, then));
     }
@@ -72,7 +68,7 @@ public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimit
         }
     }
 
-    private static @Nullable IOException failureOf(BlockingWork work) {
+    private static @Nullable IOException failureOf(IoAction work) {
         try {
             work.run();
             return null;

@@ -1,6 +1,7 @@
 package io.tidemark.replication.replica;
 
 import io.tidemark.common.disk.DirectoryWrites;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.GroupCommit;
@@ -139,7 +140,7 @@ public final class LocalReplica {
     }
 
     /** Runs a step of a job that reads the log on an I/O thread, after the readers that wait for its disk had a turn. */
-    void afterReaders(JobContext.BlockingWork step, Consumer<@Nullable IOException> then) {
+    void afterReaders(IoAction step, Consumer<@Nullable IOException> then) {
         log.owner().coldReads().yieldToReaders(log.directory(), () -> context.onIo(step, then));
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
@@ -222,7 +223,7 @@ public final class LogJobs {
         }
 
         @Override
-        public void onIo(BlockingWork work, Consumer<@Nullable IOException> then) {
+        public void onIo(IoAction work, Consumer<@Nullable IOException> then) {
             context.onIo(work::run, then);
         }
 

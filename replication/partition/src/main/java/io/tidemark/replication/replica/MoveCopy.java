@@ -1,5 +1,6 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.directory.LogChunkCopier;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogMove;
@@ -61,7 +62,7 @@ final class MoveCopy {
     }
 
     /** Returns the work that appends a chunk and releases it. */
-    JobContext.BlockingWork append(PartitionLog log, LogRegion chunk) {
+    IoAction append(PartitionLog log, LogRegion chunk) {
         throttle.copied(chunk.bytes());
         long start = log.logStartOffset();
         long highWatermark = log.highWatermark();
@@ -89,7 +90,7 @@ final class MoveCopy {
     }
 
     /** Returns, once, the work that truncates the copy like the log; null if the copy has nothing to lose. */
-    JobContext.@Nullable BlockingWork takeTruncation(PartitionLog log) {
+    @Nullable IoAction takeTruncation(PartitionLog log) {
         long end = truncatedTo;
         boolean all = wasEmptied;
         truncatedTo = Long.MAX_VALUE;
@@ -100,12 +101,12 @@ final class MoveCopy {
     }
 
     /** Returns the work that empties the copy, which then continues at the start of the log. */
-    JobContext.BlockingWork restart(PartitionLog log) {
+    IoAction restart(PartitionLog log) {
         return move.restart(log)::run;
     }
 
     /** Blocks reads of the log, which must be copied completely, and returns the work that replaces it. */
-    JobContext.BlockingWork replacement(PartitionLog log, LogDirectory from)
+    IoAction replacement(PartitionLog log, LogDirectory from)
             throws LogMove.LogMoveAbortedException {
         move.verifyComplete(log);
         log.hold();

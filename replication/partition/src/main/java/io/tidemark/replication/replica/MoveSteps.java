@@ -1,5 +1,6 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.pages.ReadPriority;
 import java.io.IOException;
@@ -68,12 +69,12 @@ final class MoveSteps {
     }
 
     /** Runs work on an I/O thread, and the next step afterwards. */
-    void onIo(JobContext.BlockingWork work) {
+    void onIo(IoAction work) {
         onIo(work, () -> {});
     }
 
     /** @param then runs on the shard before the next step, if the work has succeeded */
-    void onIo(JobContext.BlockingWork work, Runnable then) {
+    void onIo(IoAction work, Runnable then) {
         isWorking = true;
         context.onIo(work, failure -> {
             isWorking = false;

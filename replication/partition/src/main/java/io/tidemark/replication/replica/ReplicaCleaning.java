@@ -1,5 +1,6 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.compaction.LogCleaning;
 import io.tidemark.replication.compaction.LogCleaning.Stage;
@@ -191,7 +192,7 @@ public final class ReplicaCleaning implements LogJob {
         waited.forEach(Runnable::run);
     }
 
-    private void onIo(JobContext.BlockingWork work, Consumer<@Nullable IOException> then) {
+    private void onIo(IoAction work, Consumer<@Nullable IOException> then) {
         working = true;
         local.afterReaders(work, failure -> {
             working = false;

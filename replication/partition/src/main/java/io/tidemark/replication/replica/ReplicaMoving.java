@@ -1,5 +1,6 @@
 package io.tidemark.replication.replica;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.directory.LogChunkCopier;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogMove;
@@ -181,7 +182,7 @@ final class ReplicaMoving implements LogJob {
     // ---- copying
 
     private void copyNext(MoveCopy now, BackgroundCopyThrottle throttle) {
-        JobContext.BlockingWork truncation = now.takeTruncation(local.log());
+        IoAction truncation = now.takeTruncation(local.log());
         if (truncation != null) {
             steps.onIo(truncation);
             return;

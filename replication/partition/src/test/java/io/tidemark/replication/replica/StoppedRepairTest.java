@@ -2,6 +2,7 @@ package io.tidemark.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.Damage;
@@ -23,7 +24,7 @@ class StoppedRepairTest implements RepairedReplica {
     private final DamagedReplica replica = new DamagedReplica().with(40);
     private final Path segment = replica.segments().getFirst();
     private final RepairPorts ports = new RepairPorts(replica.it.shard, replica.it.scheduler.clock());
-    private final Queue<BlockingWork> io = new ArrayDeque<>();
+    private final Queue<IoAction> io = new ArrayDeque<>();
     private int callbacks;
 
     @ParameterizedTest
@@ -70,7 +71,7 @@ class StoppedRepairTest implements RepairedReplica {
     }
 
     @Override
-    public void onIo(BlockingWork work, Consumer<@Nullable IOException> then) {
+    public void onIo(IoAction work, Consumer<@Nullable IOException> then) {
         io.add(() -> {
             work.run();
             replica.it.run(() -> then.accept(null));

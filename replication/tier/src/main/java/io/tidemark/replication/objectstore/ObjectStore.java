@@ -1,5 +1,6 @@
 package io.tidemark.replication.objectstore;
 
+import io.tidemark.common.port.IoAction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -33,18 +34,13 @@ public interface ObjectStore extends AutoCloseable {
         }
     }
 
-    /** Deletes something from the store. */
-    interface Removal {
-        void run() throws IOException;
-    }
-
     /**
      * An upload that still runs, or whose process has died. It is no object, but its parts take space.
      *
      * @param parts what has arrived of it, and when the last part did
      * @param abort deletes the parts; if it still runs, it fails
      */
-    record IncompleteUpload(StoredObject parts, Removal abort) {}
+    record IncompleteUpload(StoredObject parts, IoAction abort) {}
 
     /**
      * Stores an object, which is visible only when it is whole, and then to everybody. Replaces one of the same name.

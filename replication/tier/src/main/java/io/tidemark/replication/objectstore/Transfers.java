@@ -3,6 +3,7 @@ package io.tidemark.replication.objectstore;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Backoff;
+import io.tidemark.common.port.IoSupplier;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,18 +20,13 @@ public record Transfers(Shard shard, Executor executor, StoreHealth health) {
     public static final int FIRST_PAUSE_MS = 1_000;
     private static final int MAX_PAUSE_MS = 60_000;
 
-    /** Work that blocks. */
-    public interface Work<T> {
-        T run() throws IOException;
-    }
-
     /** Returns the pauses between attempts to use a store that fails. */
     public static Backoff backoff(Randomness randomness) {
         return new Backoff(randomness, FIRST_PAUSE_MS, MAX_PAUSE_MS);
     }
 
     /** Runs work, and then one of the two callbacks on the shard. */
-    public <T> void run(Work<T> work, Consumer<T> onResult, Consumer<IOException> onFailure) {
+    public <T> void run(IoSupplier<T> work, Consumer<T> onResult, Consumer<IOException> onFailure) {
         execute(() -> {
             try {
                 T result = work.run();

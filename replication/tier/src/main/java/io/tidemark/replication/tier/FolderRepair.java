@@ -8,6 +8,7 @@ import static io.tidemark.replication.tier.ObjectNames.baseOffsetOf;
 import static io.tidemark.replication.tier.ObjectNames.epochOf;
 
 import io.tidemark.common.id.OffsetAndEpoch;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
@@ -28,17 +29,12 @@ import org.apache.kafka.common.TopicIdPartition;
  * Recovers what the manifests of a partition's folder do not say from the segments themselves. Deletes no segment. Blocks.
  */
 public record FolderRepair(TopicIdPartition partition, PartitionFolder listing) {
-    /** Writes a repair into the store. */
-    public interface Change {
-        void run() throws IOException;
-    }
-
     /**
      * A repair that is not carried out yet.
      *
      * @param log what the manifest lists afterwards
      */
-    public record Plan(RemoteLog log, Change change) {}
+    public record Plan(RemoteLog log, IoAction change) {}
 
     /** Lists a partition's folder. */
     public static FolderRepair of(ObjectStore store, RemoteLocation location) throws IOException {

@@ -2,6 +2,7 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Backoff;
+import io.tidemark.common.port.IoSupplier;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogOfflineException;
@@ -13,7 +14,6 @@ import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ReplacedLeaderException;
 import io.tidemark.replication.objectstore.StoreHealth;
 import io.tidemark.replication.objectstore.Transfers;
-import io.tidemark.replication.objectstore.Transfers.Work;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
@@ -279,7 +279,7 @@ public final class LeaderTier {
 
     // ---- transfers
 
-    private void transfer(Work<RemoteLog> work, Runnable onSuccess) {
+    private void transfer(IoSupplier<RemoteLog> work, Runnable onSuccess) {
         transfer(work, onSuccess, () -> {});
     }
 
@@ -288,7 +288,7 @@ public final class LeaderTier {
      *
      * @param always runs first afterwards, also after a failure and after the end
      */
-    private void transfer(Work<RemoteLog> work, Runnable onSuccess, Runnable always) {
+    private void transfer(IoSupplier<RemoteLog> work, Runnable onSuccess, Runnable always) {
         isWorking = true;
         shared.transfers().run(work, result -> ended(always, () -> succeeded(result, onSuccess)),
                 failure -> ended(always, () -> failed(failure)));
@@ -355,7 +355,7 @@ public final class LeaderTier {
                 () -> refusals = 0);
     }
 
-    private Work<RemoteLog> clear() {
+    private IoSupplier<RemoteLog> clear() {
         long localStartOffset = replica.log().logStartOffset();
         return () -> {
             objects.deleteAll(localStartOffset);
@@ -444,7 +444,7 @@ public final class LeaderTier {
         shared.copies().copied(segment.size());
         long nowMs = shared.clock().agreedMs();
         int unique = shared.randomness().nextInt(Integer.MAX_VALUE);
-        Work<RemoteLog> work = () -> {
+        IoSupplier<RemoteLog> work = () -> {
             RemoteSegment uploaded = objects.upload(segment.read(nowMs), unique);
             return objects.save(known.with(uploaded, segment.baseOffset()));
         };

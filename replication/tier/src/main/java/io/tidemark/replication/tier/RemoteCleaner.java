@@ -1,11 +1,11 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.common.port.IoSupplier;
 import io.tidemark.replication.compaction.LogCleaning;
 import io.tidemark.replication.compaction.LogCleaningAbortedException;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.objectstore.DamagedObjectException;
-import io.tidemark.replication.objectstore.Transfers.Work;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -83,7 +83,7 @@ final class RemoteCleaner {
     }
 
     /** Returns the next step of the compaction that runs. After a failure of the store it is repeated. */
-    Work<RemoteLog> nextStep(RemoteLog log) {
+    IoSupplier<RemoteLog> nextStep(RemoteLog log) {
         RemoteCompaction compaction = Objects.requireNonNull(running);
         int unique = shared.randomness().nextInt(Integer.MAX_VALUE);
         long retryAtMs = shared.clock().agreedMs() + LogCleaning.RETRY_DELAY_MS;

@@ -2,6 +2,7 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.port.IoSupplier;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.StoreHealth;
@@ -360,7 +361,7 @@ public final class RemoteReads {
 
     // ---- downloads
 
-    private <T> void download(Source source, int bytes, @Nullable Runnable reader, Transfers.Work<T> work,
+    private <T> void download(Source source, int bytes, @Nullable Runnable reader, IoSupplier<T> work,
             Consumer<T> keep) {
         if (isDamaged(source)
                 || !mayStart(source, bytes, reader, settings.limit.waitMs(clock.monotonicNanos()) > 0))
@@ -372,7 +373,7 @@ public final class RemoteReads {
     }
 
     /** A missing or damaged object is no outage of the store. Blocks. */
-    private static <T> Optional<T> unlessDamaged(Transfers.Work<T> work) throws IOException {
+    private static <T> Optional<T> unlessDamaged(IoSupplier<T> work) throws IOException {
         try {
             return Optional.of(work.run());
         } catch (DamagedObjectException | NoSuchFileException e) {

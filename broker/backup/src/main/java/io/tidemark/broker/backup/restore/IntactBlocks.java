@@ -10,9 +10,9 @@ import io.tidemark.broker.backup.store.LogExtent;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedLog;
 import io.tidemark.broker.backup.store.TransferWindow;
+import io.tidemark.common.port.IoSupplier;
 import io.tidemark.replication.objectstore.ArchivedObjectException;
 import io.tidemark.replication.objectstore.DamagedObjectException;
-import io.tidemark.replication.objectstore.Transfers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
@@ -78,7 +78,7 @@ record IntactBlocks(BlockReader blocks) {
 
     /** Has either a value or damage. A store that is away is no damage, and fails the read. */
     private record BlockContent<T>(Optional<T> value, Optional<String> damage) {
-        static <T> BlockContent<T> of(Transfers.Work<T> read) throws IOException {
+        static <T> BlockContent<T> of(IoSupplier<T> read) throws IOException {
             try {
                 return new BlockContent<>(Optional.of(read.run()), Optional.empty());
             } catch (DamagedObjectException | ArchivedObjectException e) {

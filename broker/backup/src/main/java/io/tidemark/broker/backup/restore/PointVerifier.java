@@ -15,6 +15,7 @@ import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.common.config.key.Secret;
 import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.record.FollowerChecks;
@@ -32,10 +33,6 @@ import java.util.Set;
 public final class PointVerifier {
     /** It stops after so many. */
     static final int MAX_DEFECTS = 1_000;
-
-    private interface Examination {
-        void run() throws IOException;
-    }
 
     private final RestorePoint point;
     private final BlockReader blocks;
@@ -74,13 +71,13 @@ public final class PointVerifier {
         return response.build();
     }
 
-    private void examine(Examination examination) throws IOException {
+    private void examine(IoAction examination) throws IOException {
         job.checkCancelled();
         if (defects.size() < MAX_DEFECTS)
             defectOf(examination).ifPresent(defects::add);
     }
 
-    private static Optional<String> defectOf(Examination examination) throws IOException {
+    private static Optional<String> defectOf(IoAction examination) throws IOException {
         try {
             examination.run();
             return Optional.empty();

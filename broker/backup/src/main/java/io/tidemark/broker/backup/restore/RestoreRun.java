@@ -19,6 +19,7 @@ import io.tidemark.common.mirror.RestoreTargets;
 import io.tidemark.common.mirror.RestoredSettings;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.RestoreArguments;
+import io.tidemark.common.port.IoAction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,12 +93,8 @@ final class RestoreRun {
         finishTopics(complete);
     }
 
-    private interface RepeatableStep {
-        void run() throws IOException;
-    }
-
     /** Repeats a step across elections and restarts, for as long as it gets further. */
-    private void repeat(RepeatableStep step) throws IOException {
+    private void repeat(IoAction step) throws IOException {
         long mostBytes = -1;
         long deadlineMs = 0;
         while (true) {

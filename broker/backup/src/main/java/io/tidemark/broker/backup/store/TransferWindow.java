@@ -1,6 +1,6 @@
 package io.tidemark.broker.backup.store;
 
-import io.tidemark.replication.objectstore.Transfers;
+import io.tidemark.common.port.IoSupplier;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -50,7 +50,7 @@ public final class TransferWindow {
     }
 
     /** Starts a transfer, and then finishes the oldest ones until there is room for another. */
-    public <T> void add(int size, Transfers.Work<T> work, BlockingSink<T> then) throws IOException {
+    public <T> void add(int size, IoSupplier<T> work, BlockingSink<T> then) throws IOException {
         admission.accept(size);
         CompletableFuture<T> result = new CompletableFuture<>();
         threads.execute(() -> {

@@ -2,8 +2,8 @@ package io.tidemark.replication.log.segment;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
-import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.pages.CachedPages;
 import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.producer.TransactionIndexSummary;
@@ -231,7 +231,7 @@ public final class Segment {
     }
 
     /** Runs work that reads all batches and changes the indexes, and so cannot be abandoned. */
-    public void scanWhole(ColdReads.WholeScan work) throws IOException {
+    public void scanWhole(IoAction work) throws IOException {
         if (files.environment().coldReads().isAttempting())
             files.environment().coldReads().scanWhole(openLog(false), writtenSize, work);
         else

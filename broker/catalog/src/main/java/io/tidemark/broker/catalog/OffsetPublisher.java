@@ -7,6 +7,7 @@ import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.TopicSettings;
 import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.digest.Digests;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -134,7 +134,7 @@ final class OffsetPublisher {
 
     /** A copy of the offsets would take several times the memory of the coordinator's own. */
     private static ByteString digestOf(CatalogOffsets offsets) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         ByteBuffer numbers = ByteBuffer.allocate(3 * Integer.BYTES + 2 * Long.BYTES);
         for (Commit each : offsets.offsets()) {
             digest.update(numbers.clear().putInt(each.partition()).putLong(each.offset())
@@ -143,13 +143,5 @@ final class OffsetPublisher {
             digest.update((each.topicId() + each.group() + each.metadata()).getBytes(StandardCharsets.UTF_8));
         }
         return ByteString.copyFrom(digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has SHA-256", e);
-        }
     }
 }

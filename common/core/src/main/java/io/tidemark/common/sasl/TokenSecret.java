@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.digest.Digests;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.common.metadata.record.ScramMechanism;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
 import javax.crypto.Mac;
@@ -51,11 +51,7 @@ public final class TokenSecret {
 
     /** Returns the hash of an HMAC, by which a token is found. */
     public static ByteString digest(byte[] hmac) {
-        try {
-            return ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(hmac));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return ByteString.copyFrom(Digests.sha256().digest(hmac));
     }
 
     /** Returns whether a token was made with this secret. */

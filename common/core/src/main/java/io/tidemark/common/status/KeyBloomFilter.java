@@ -1,9 +1,9 @@
 package io.tidemark.common.status;
 
 import com.google.protobuf.ByteString;
+import io.tidemark.common.digest.Digests;
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.zip.CRC32C;
 
 /**
  * A set of keys that fits into one request, however many they are. Each of its keys passes, and so do some others: about
@@ -45,7 +45,7 @@ public final class KeyBloomFilter {
     }
 
     public boolean mayContain(ByteBuffer key) {
-        long hash = checksum(key);
+        long hash = Digests.crc32c(key);
         for (int i = 0; i < BITS_SET_PER_KEY; i++) {
             hash = next(hash);
             int bit = bit(hash);
@@ -56,18 +56,12 @@ public final class KeyBloomFilter {
     }
 
     private void add(ByteBuffer key) {
-        long hash = checksum(key);
+        long hash = Digests.crc32c(key);
         for (int i = 0; i < BITS_SET_PER_KEY; i++) {
             hash = next(hash);
             int bit = bit(hash);
             bits[bit / Byte.SIZE] |= (byte) (1 << (bit % Byte.SIZE));
         }
-    }
-
-    private static long checksum(ByteBuffer key) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(key.duplicate());
-        return checksum.getValue();
     }
 
     private static long next(long hash) {

@@ -1,8 +1,8 @@
 package io.tidemark.deploy.quickstart;
 
+import io.tidemark.common.digest.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -58,18 +58,14 @@ record ReadBackComparison(int missing, int twice, int changed, int keys, int key
     }
 
     private static String digest(Collection<SampleRecord> records) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (SampleRecord each : records) {
-                digest.update(each.key().getBytes(StandardCharsets.UTF_8));
-                digest.update((byte) 0);
-                digest.update(each.value().getBytes(StandardCharsets.UTF_8));
-                digest.update((byte) 0);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+        MessageDigest digest = Digests.sha256();
+        for (SampleRecord each : records) {
+            digest.update(each.key().getBytes(StandardCharsets.UTF_8));
+            digest.update((byte) 0);
+            digest.update(each.value().getBytes(StandardCharsets.UTF_8));
+            digest.update((byte) 0);
         }
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     /** Whether each record was read exactly once, unchanged and in order. */

@@ -3,6 +3,7 @@ package io.tidemark.deploy.adopt;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.digest.Digests;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.ImageReplay;
@@ -12,7 +13,6 @@ import io.tidemark.common.metadata.record.ClusterFormed;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.raft.FirstSnapshot;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -84,13 +84,9 @@ record AdoptionPlan(String id, ClusterImage image) {
     }
 
     private static String digest(NodeReport.Quorum source, ClusterImage image) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(new FieldWriter().int32(source.lastEpoch()).int64(source.endOffset()).written());
-            new ImageWriter(image).forEachRemaining(each -> digest.update(each.toByteArray()));
-            return HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        MessageDigest digest = Digests.sha256();
+        digest.update(new FieldWriter().int32(source.lastEpoch()).int64(source.endOffset()).written());
+        new ImageWriter(image).forEachRemaining(each -> digest.update(each.toByteArray()));
+        return HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
     }
 }

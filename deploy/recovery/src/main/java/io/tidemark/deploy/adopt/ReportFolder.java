@@ -3,6 +3,7 @@ package io.tidemark.deploy.adopt;
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
+import io.tidemark.common.digest.Digests;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.VoterAdded;
 import io.tidemark.common.port.Disk;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -39,7 +39,7 @@ public record ReportFolder(Disk disk, Path path) {
         SecretFiles.protect(disk, path.resolve(file.getFileName() + AtomicFile.TEMPORARY_SUFFIX));
         ByteBuffer body = encode(report);
         new AtomicFile(disk, file).write(ByteBuffer.allocate(Integer.BYTES + body.remaining())
-                .putInt(checksum(body)).put(body).flip());
+                .putInt((int) Digests.crc32c(body)).put(body).flip());
         return file;
     }
 
@@ -48,7 +48,7 @@ public record ReportFolder(Disk disk, Path path) {
         for (String name : disk.names(path).stream().filter(NAME.asMatchPredicate()).toList()) {
             Path file = path.resolve(name);
             ByteBuffer bytes = new AtomicFile(disk, file).read(MAX_BYTES);
-            if (bytes == null || bytes.remaining() <= Integer.BYTES || bytes.getInt() != checksum(bytes))
+            if (bytes == null || bytes.remaining() <= Integer.BYTES || bytes.getInt() != (int) Digests.crc32c(bytes))
                 throw new CorruptStateFileException(file,
                         "its checksum is wrong; copy it from its node again");
             if (bytes.get() != VERSION)
@@ -57,12 +57,6 @@ public record ReportFolder(Disk disk, Path path) {
             reports.add(decode(new FieldReader(bytes)));
         }
         return reports;
-    }
-
-    private static int checksum(ByteBuffer bytes) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes.duplicate());
-        return (int) checksum.getValue();
     }
 
     private static ByteBuffer encode(NodeReport report) {

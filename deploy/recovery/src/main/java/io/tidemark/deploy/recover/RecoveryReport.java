@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
+import io.tidemark.common.digest.Digests;
 import io.tidemark.common.metadata.record.TopicHistory;
 import io.tidemark.common.metadata.record.VoterAdded;
 import io.tidemark.common.port.Disk;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
         SecretFiles.protect(disk, file.resolveSibling(file.getFileName() + AtomicFile.TEMPORARY_SUFFIX));
         ByteBuffer body = encode();
         new AtomicFile(disk, file)
-                .write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt(checksum(body)).put(body)
+                .write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt((int) Digests.crc32c(body)).put(body)
                         .flip());
     }
 
@@ -70,7 +70,7 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
 
     static RecoveryReport read(Disk disk, Path file) throws IOException, CorruptStateFileException {
         ByteBuffer bytes = new AtomicFile(disk, file).read(MAX_BYTES);
-        if (bytes == null || bytes.remaining() <= Integer.BYTES || bytes.getInt() != checksum(bytes))
+        if (bytes == null || bytes.remaining() <= Integer.BYTES || bytes.getInt() != (int) Digests.crc32c(bytes))
             throw new CorruptStateFileException(file, "its checksum is wrong; copy it from its node again");
         if (bytes.get() != VERSION)
             throw new CorruptStateFileException(file,
@@ -80,12 +80,6 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
         } catch (InvalidProtocolBufferException | IllegalArgumentException | BufferUnderflowException e) {
             throw new CorruptStateFileException(file, "its content is invalid; repeat --prepare on its node");
         }
-    }
-
-    private static int checksum(ByteBuffer bytes) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes.duplicate());
-        return (int) checksum.getValue();
     }
 
     ByteBuffer encode() {

@@ -1,5 +1,6 @@
 package io.tidemark.replication.compaction;
 
+import io.tidemark.common.digest.Digests;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Maps each key in a part of a log to its newest offset, in an off-heap hash table of fixed size. Keys are compared by
@@ -34,7 +34,7 @@ public final class KeyOffsets implements AutoCloseable {
     private final Arena arena = Arena.ofShared();
     private final MemorySegment table;
     private final long slots;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Digests.sha256();
     private final ByteBuffer hash = ByteBuffer.allocate(32);
     private long count;
 
@@ -43,14 +43,6 @@ public final class KeyOffsets implements AutoCloseable {
         long needed = mostKeys > maxBytes ? maxBytes : mostKeys * 4 / FULL_QUARTERS + 1;
         slots = Math.max(MIN_SLOTS, Math.min(needed, maxBytes / ENTRY_BYTES));
         table = arena.allocate(slots * ENTRY_BYTES, Long.BYTES);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("each Java has SHA-256", e);
-        }
     }
 
     /** Whether there is room for this many more keys. */

@@ -1,5 +1,6 @@
 package io.tidemark.replication.directory;
 
+import io.tidemark.common.digest.Digests;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
@@ -11,7 +12,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -90,8 +90,6 @@ record ClosedLogsFile(long brokerEpoch, Map<TopicPartition, ClosedLogState> logs
     }
 
     private static int crcOf(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.duplicate().position(EPOCH_AT));
-        return (int) crc.getValue();
+        return (int) Digests.crc32c(bytes.duplicate().position(EPOCH_AT));
     }
 }

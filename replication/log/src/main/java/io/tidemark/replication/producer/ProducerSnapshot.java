@@ -1,11 +1,11 @@
 package io.tidemark.replication.producer;
 
+import io.tidemark.common.digest.Digests;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,8 +188,6 @@ public final class ProducerSnapshot {
     }
 
     private static int crcOf(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.duplicate().position(COUNT_AT));
-        return (int) crc.getValue();
+        return (int) Digests.crc32c(bytes.duplicate().position(COUNT_AT));
     }
 }

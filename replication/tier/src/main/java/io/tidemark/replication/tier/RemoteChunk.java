@@ -1,5 +1,6 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.common.digest.Digests;
 import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ final class RemoteChunk {
             try {
                 ByteBuffer bytes = memory.slice(0, size);
                 file.file().read(bytes, 0);
-                if (checksumOf(bytes.flip()) != checksum)
+                if (Digests.crc32c(bytes.flip()) != checksum)
                     throw new IOException("its bytes have changed on the disk");
                 return files.inMemory(bytes);
             } finally {
@@ -70,7 +70,7 @@ final class RemoteChunk {
                 endOffset[0] = batch.nextOffset();
         });
         ByteBuffer bytes = batches.bytes();
-        Copy copy = new Copy(files.onDisk(bytes), bytes.limit(), checksumOf(bytes));
+        Copy copy = new Copy(files.onDisk(bytes), bytes.limit(), Digests.crc32c(bytes));
         RemoteChunk chunk = new RemoteChunk(copy, endOffset[0], positions);
         try {
             chunk.load(files.inMemory(bytes));
@@ -79,12 +79,6 @@ final class RemoteChunk {
             copy.file.release();
             throw e;
         }
-    }
-
-    private static long checksumOf(ByteBuffer bytes) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes.duplicate());
-        return checksum.getValue();
     }
 
     /** Its size in bytes. */

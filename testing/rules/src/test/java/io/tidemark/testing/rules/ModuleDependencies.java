@@ -28,8 +28,9 @@ final class ModuleDependencies {
             Map.entry("disk", Set.of("port", "system")), //
             Map.entry("peer", Set.of("port", "system", "task")), //
             Map.entry("id", Set.of("port")), //
+            Map.entry("digest", Set.of()), //
             Map.entry("mirror", Set.of("metadata")), //
-            Map.entry("status", Set.of("mirror", "metadata")), //
+            Map.entry("status", Set.of("digest", "mirror", "metadata")), //
             Map.entry("wire", Set.of("port", "id", "status")), //
             Map.entry("text", Set.of()), //
             Map.entry("schema", Set.of("text")), //
@@ -41,7 +42,7 @@ final class ModuleDependencies {
             Map.entry("access", Set.of("port", "id", "metadata", "config", "plugin")), //
             Map.entry("quota", Set.of("metadata")), //
             Map.entry("tls", Set.of("port", "system", "config", "metrics")), //
-            Map.entry("sasl", Set.of("port", "system", "config", "metadata", "access", "plugin")), //
+            Map.entry("sasl", Set.of("port", "system", "digest", "config", "metadata", "access", "plugin")), //
             Map.entry("admin",
                     Set.of("port", "system", "text", "config", "metadata", "access", "quota", "sasl",
                             "status",

@@ -3,6 +3,7 @@ package io.tidemark.broker.mirror.verify;
 import io.tidemark.broker.mirror.verify.ComparedLog.DeletedBelow;
 import io.tidemark.broker.mirror.verify.ComparedLog.EmptyBelow;
 import io.tidemark.broker.mirror.verify.ComparedLog.ServedBatches;
+import io.tidemark.common.digest.Digests;
 import io.tidemark.replication.record.CompressionHeaderCheck;
 import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
@@ -11,7 +12,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.PriorityQueue;
@@ -44,7 +44,7 @@ final class HashedRecords implements Closeable {
     private final ComparedLog log;
     private final long from;
     private final long to;
-    private final MessageDigest keys = sha256();
+    private final MessageDigest keys = Digests.sha256();
     private final CRC32C content = new CRC32C();
     private final RecordBatch batch = new RecordBatch();
     private final Queue<AbortedTransaction> aborted = new PriorityQueue<>(
@@ -68,14 +68,6 @@ final class HashedRecords implements Closeable {
         this.from = from;
         this.to = to;
         position = from;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     /** Moves to the next record, and returns whether there is one. */

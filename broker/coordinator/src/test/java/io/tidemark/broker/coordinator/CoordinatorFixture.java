@@ -91,7 +91,7 @@ final class CoordinatorFixture {
                     (_, _) -> {}, new BothAlive(), _ -> {}, ReplicationLimits.DEFAULT,
                     new ReplicationThrottles(scheduler.clock(), 1, 1))
                     .with((request, response) -> repairs.fetch(request, response), DamageListener.NONE);
-            Partition opened = new Partition(context, ID, log,
+            Partition opened = new Partition(context, ID, ID.topic(), log,
                     Objects.requireNonNull(store.directoryOf(ID.topicPartition())), MIN_INSYNC);
             opened.onLeadershipChange(() -> coordinators.changed(opened));
             return opened;
@@ -150,7 +150,7 @@ final class CoordinatorFixture {
     private void beginEpoch(int leader, int... isr) {
         epochs++;
         partition.assign(new PartitionRegistration(leader, epochs, epochs, BrokerIds.of(SELF, OTHER),
-                BrokerIds.of(isr)));
+                BrokerIds.of(isr), null));
     }
 
     /** Broker 2 fetches up to the log end offset. */
@@ -160,7 +160,7 @@ final class CoordinatorFixture {
     }
 
     private void fetchNothingMore() {
-        partition.fetch(new PartitionFetch(new FetchReader.Follower(OTHER, 20, 0),
+        partition.fetch(new PartitionFetch(new FetchReader.Follower(OTHER, 20, 0, FetchReader.Follower.ALL_VERIFIED),
                 partition.log().logEndOffset(), epochs, PartitionFetch.NO_EPOCH, 1_000), true).release();
     }
 

@@ -46,12 +46,10 @@ public final class RequestQuotas {
     /** The limits of the newest metadata, by kind; empty if there are none. Never changed, only replaced. */
     private volatile Map<QuotaKind, ClientLimits> limits = Map.of();
 
-    /** @param windows that rates are taken over */
-    public RequestQuotas(RateWindows windows, Clock clock) {
-        this(windows, clock, null);
-    }
-
-    /** @param plugin decides on the limits, instead of the metadata */
+    /**
+     * @param windows that rates are taken over
+     * @param plugin decides on the limits, instead of the metadata
+     */
     public RequestQuotas(RateWindows windows, Clock clock, @Nullable QuotaPlugin plugin) {
         this.plugin = plugin;
         this.clock = clock;

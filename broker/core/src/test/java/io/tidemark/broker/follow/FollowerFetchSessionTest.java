@@ -3,6 +3,7 @@ package io.tidemark.broker.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.request.FetchPosition;
+import io.tidemark.replication.request.FetchReader;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class FollowerFetchSessionTest {
     private static final PartitionKey ONE = new PartitionKey(new Uuid(1, 1), 0);
     private static final PartitionKey TWO = new PartitionKey(new Uuid(1, 2), 0);
-    private static final FetchPosition START = new FetchPosition(2, 1, 0, -1, 0);
+    private static final FetchPosition START = new FetchPosition(2, 1, 0, -1, 0, FetchReader.Follower.ALL_VERIFIED);
 
     private final FollowerFetchSession session = new FollowerFetchSession();
 

@@ -421,7 +421,7 @@ class LeaderFetcherTest {
     private void assign(Partition follower, int leader, BrokerIds isr) {
         epoch++;
         shard.run(() -> follower.assign(
-                new PartitionRegistration(leader, epoch, epoch, BrokerIds.of(SELF, LEADER), isr)));
+                new PartitionRegistration(leader, epoch, epoch, BrokerIds.of(SELF, LEADER), isr, null)));
     }
 
     private void passMs(long ms) {

@@ -45,7 +45,7 @@ class RecordChecksTest {
     }
 
     private static RecordRules keys() {
-        return new RecordRules(true, Integer.MAX_VALUE, null);
+        return new RecordRules(true, Integer.MAX_VALUE, null, null);
     }
 
     private static SimpleRecord record(long timestampMs, @Nullable String key, String value) {
@@ -153,7 +153,7 @@ class RecordChecksTest {
                 ByteBuffer sent = MemoryRecords.withIdempotentRecords(from, 77, (short) 3, 12,
                         record(NOW, "k", "v".repeat(300)), record(NOW + 5, null, "w")).buffer();
                 BatchValidation validation = RecordChecks.check(sent,
-                        config(new RecordRules(false, Integer.MAX_VALUE, to)), NOW);
+                        config(new RecordRules(false, Integer.MAX_VALUE, to, null)), NOW);
                 assertThat(validation).isInstanceOf(Valid.class);
                 MutableRecordBatch kept = only(((Valid) validation).batch());
                 MutableRecordBatch before = only(sent);
@@ -184,7 +184,7 @@ class RecordChecksTest {
     void recompressionEndsAtTheTopicsLimit() {
         SimpleRecord large = new SimpleRecord(NOW, new byte[600_000]);
         Invalid invalid = bad(RecordChecks.check(batch(Compression.zstd().build(), large, large, large),
-                config(new RecordRules(false, Integer.MAX_VALUE, Compression.NONE)), NOW));
+                config(new RecordRules(false, Integer.MAX_VALUE, Compression.NONE, null)), NOW));
 
         assertThat(invalid.error()).isEqualTo(Errors.MESSAGE_TOO_LARGE);
         assertThat(invalid.why()).contains("compression (none)", "max.message.bytes");
@@ -231,7 +231,7 @@ class RecordChecksTest {
         assertThat(bad(RecordChecks.check(bomb, config(keys()), NOW)).error())
                 .isEqualTo(Errors.MESSAGE_TOO_LARGE);
         ByteBuffer record = batch(Compression.gzip().build(), record(NOW, "k", "v".repeat(1_000)));
-        assertThat(bad(RecordChecks.check(record, config(new RecordRules(false, 1_000, null)), NOW)).error())
+        assertThat(bad(RecordChecks.check(record, config(new RecordRules(false, 1_000, null, null)), NOW)).error())
                 .isEqualTo(Errors.MESSAGE_TOO_LARGE);
     }
 
@@ -341,7 +341,7 @@ class RecordChecksTest {
         ByteBuffer much = batch(zstd, zeros, new SimpleRecord(NOW, null, noise));
         assertThat(RecordChecks.check(much, large, NOW)).isEqualTo(new Valid(much));
         LogConfig unpacked = large.with(new Acceptance(8 << 20, false, Long.MAX_VALUE, 1_000,
-                new RecordRules(false, Integer.MAX_VALUE, Compression.NONE)));
+                new RecordRules(false, Integer.MAX_VALUE, Compression.NONE, null)));
         assertThat(bad(RecordChecks.check(much, unpacked, NOW)).error()).isEqualTo(Errors.MESSAGE_TOO_LARGE);
     }
 
@@ -350,7 +350,7 @@ class RecordChecksTest {
     void randomlyDamagedBatchesNeverThrow() {
         SeededRandomness random = new SeededRandomness(20);
         LogConfig config = config(false, 500, 1_000,
-                new RecordRules(true, 10_000, Compression.lz4().build()));
+                new RecordRules(true, 10_000, Compression.lz4().build(), null));
         int good = 0;
         for (int i = 0; i < 20_000; i++) {
             Compression codec = CODECS.get(random.nextInt(CODECS.size()));
@@ -369,7 +369,7 @@ class RecordChecksTest {
     void recompressionHoldsNoRecordInMemory() {
         SimpleRecord large = new SimpleRecord(NOW, null, new byte[16 << 20]);
         ByteBuffer batch = batch(Compression.zstd().build(), large);
-        LogConfig gzip = config(new RecordRules(false, Integer.MAX_VALUE, Compression.gzip().build()));
+        LogConfig gzip = config(new RecordRules(false, Integer.MAX_VALUE, Compression.gzip().build(), null));
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
 

@@ -57,7 +57,7 @@ class QueuedAssignmentsTest {
     private void assign(TopicIdPartition partition, int epoch) {
         BrokerIds one = BrokerIds.of(1);
         assignments.add(new AssignedPartition(partition, partition.topic(),
-                new PartitionRegistration(1, epoch, epoch, one, one),
+                new PartitionRegistration(1, epoch, epoch, one, one, null),
                 LogConfig.DEFAULT, 1, Throttled.NONE));
     }
 

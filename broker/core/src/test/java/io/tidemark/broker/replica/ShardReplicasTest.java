@@ -94,7 +94,7 @@ class ShardReplicasTest {
 
     private void assign(TopicIdPartition partition) {
         PartitionRegistration registration = new PartitionRegistration(SELF, 1, 1, BrokerIds.of(SELF),
-                BrokerIds.of(SELF));
+                BrokerIds.of(SELF), null);
         shard.run(() -> replicas.lifecycle().assign(
                 new AssignedPartition(partition, partition.topic(), registration, LogConfig.DEFAULT, 1,
                         Throttled.NONE)));

@@ -11,6 +11,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.budget.MemoryBudgets;
 import io.tidemark.sim.SeededRandomness;
 import java.util.List;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ public record SteppedGroups(GroupStateMachine groups, SteppedMachine<GroupsState
      */
     public static SteppedGroups start(MetadataCache metadata, GroupsState loaded, long nowMs,
             Consumer<ShareStateRequest> states) {
-        return start(metadata, loaded, nowMs, states, GroupBudgets.unlimited());
+        return start(metadata, loaded, nowMs, states, GroupBudgets.of(MemoryBudgets.unlimited()));
     }
 
     /** As above, with budgets. The test charges the state in the log to them, as the runtime would. */

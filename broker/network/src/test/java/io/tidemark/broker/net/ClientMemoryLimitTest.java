@@ -246,7 +246,7 @@ class ClientMemoryLimitTest {
     @Test
     void userWhoFillsTheHeapNeitherKeepsOthersOutNorGetsThemClosed() {
         var shard = new SimulatedScheduler(1).process("broker").shard("shard");
-        RequestMemory memory = new RequestMemory(new FrameMemory(1, List.of(shard)), 64 << 20);
+        RequestMemory memory = new RequestMemory(new FrameMemory(1, List.of(shard), List.of()), 64 << 20);
         List<String> closed = new ArrayList<>();
         memory.decoded().share(() -> "shop", () -> closed.add("shop")).set(100_000, 0);
         memory.decoded().share(() -> "greedy", () -> closed.add("greedy")).set(16 << 20, 1);

@@ -25,7 +25,7 @@ public final class SimulatedClient {
         ListenerContext context = new ListenerContext("PLAINTEXT", SystemClock.INSTANCE,
                 new NetLimits(1, 1, 0, 1, 30_000),
                 new RequestMemory(new FrameMemory(1,
-                        List.of(new SimulatedScheduler(1).process("broker").shard("shard"))), 1),
+                        List.of(new SimulatedScheduler(1).process("broker").shard("shard")), List.of()), 1),
                 new ClientMemoryLimit(1, 1), null, null, null, null, null,
                 plaintext());
         return new ClientConnection(new EmbeddedChannel(), null,

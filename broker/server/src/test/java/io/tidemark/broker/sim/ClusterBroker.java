@@ -15,6 +15,7 @@ import io.tidemark.broker.share.MemoryShareStates;
 import io.tidemark.broker.sim.link.SimulatedFetchHandler;
 import io.tidemark.broker.sim.link.SimulatedLink;
 import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.budget.MemoryBudgets;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -157,7 +158,7 @@ public final class ClusterBroker {
         /** Creates the process's group coordinators. */
         GroupCoordinators coordinateGroups(Executor io) {
             return new GroupCoordinators(world.configOf(id), replicas, images, world.scheduler.clock(), io,
-                    random, new MemoryShareStates(), GroupBudgets.unlimited());
+                    random, new MemoryShareStates(), GroupBudgets.of(MemoryBudgets.unlimited()));
         }
 
         private LogStore openLogs() {

@@ -50,23 +50,17 @@ public interface ParsedSchema {
     /** Checks that a payload is exactly one value of this schema. */
     void validate(ByteBuffer payload);
 
-    /** Returns a payload as JSON on one line, with readable logical types and exact numbers. */
-    default String toJson(ByteBuffer payload) {
-        return toJson(payload, Integer.MAX_VALUE);
-    }
-
-    /** The same, but it refuses a payload or a result of more than about this size, and so bounds its memory. */
+    /**
+     * Returns a payload as JSON on one line, with readable logical types and exact numbers. It refuses a payload or a
+     * result of more than about this size, and so bounds its memory.
+     */
     String toJson(ByteBuffer payload, int maxChars);
 
     /**
      * Returns the payload for a value as {@link #toJson} writes it.
      *
      * @param message the name of a Protobuf message; null for the first one, and for other types of schemas
+     * @param maxChars it refuses a value of more than about this size, with the defaults that the schema adds
      */
-    default byte[] fromJson(String json, @Nullable String message) {
-        return fromJson(json, message, Integer.MAX_VALUE);
-    }
-
-    /** The same, but it refuses a value of more than about this size, with the defaults that the schema adds. */
     byte[] fromJson(String json, @Nullable String message, int maxChars);
 }

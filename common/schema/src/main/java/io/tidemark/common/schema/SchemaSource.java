@@ -12,11 +12,6 @@ import java.util.function.UnaryOperator;
  */
 public record SchemaSource(SchemaType type, String text, SequencedMap<String, String> dependencies) {
 
-    /** Returns a source without references. */
-    public static SchemaSource of(SchemaType type, String text) {
-        return new SchemaSource(type, text, new LinkedHashMap<>());
-    }
-
     /** Returns the length of its text and of those of its references. */
     public long totalChars() {
         return text.length() + dependencies.values().stream().mapToLong(String::length).sum();

@@ -21,9 +21,4 @@ public record BrokerReports(ReportedLogEnds logEnds, ReplicaCapacities capacitie
     public static BrokerReports of(ReportedLogEnds logEnds) {
         return new BrokerReports(logEnds, ReplicaCapacities.NONE, Set.of());
     }
-
-    /** Returns reports of nothing but capacities. */
-    public static BrokerReports of(ReplicaCapacities capacities) {
-        return new BrokerReports(ReportedLogEnds.NONE, capacities, Set.of());
-    }
 }

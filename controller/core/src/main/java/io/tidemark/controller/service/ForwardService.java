@@ -40,10 +40,6 @@ public final class ForwardService {
     private final MutationQuotas quotas = new MutationQuotas();
     private final @Nullable PolicyPlugins policies;
 
-    public ForwardService(QuorumController controller, CommandRegistry commandRegistry) {
-        this(controller, commandRegistry, null);
-    }
-
     public ForwardService(QuorumController controller, CommandRegistry commandRegistry,
             @Nullable PolicyPlugins policies) {
         this.policies = policies;

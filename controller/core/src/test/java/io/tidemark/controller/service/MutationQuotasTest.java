@@ -43,7 +43,7 @@ class MutationQuotasTest {
     private final ForwardService service = new ForwardService(fixture.controller, new CommandRegistry()
             .decide(ApiKeys.CREATE_TOPICS, CreateTopicsRequestData.class, new CreateTopics())
             .decide(ApiKeys.CREATE_PARTITIONS, CreatePartitionsRequestData.class, new CreatePartitions())
-            .decide(ApiKeys.DELETE_TOPICS, DeleteTopicsRequestData.class, new DeleteTopics()));
+            .decide(ApiKeys.DELETE_TOPICS, DeleteTopicsRequestData.class, new DeleteTopics()), null);
 
     @BeforeEach
     void begin() {

@@ -98,7 +98,7 @@ final class ModelControllerNode implements FaultTarget {
             HelloHandler handler = new HelloHandler(identity, List::of);
             new SimulatedCallPort(host(), shard, customization.port.apply(new ControllerCallServer(
                     hello -> handler.handle(hello, controller.committed(), whoIsActive()),
-                    new ForwardService(controller, ServedCommands.of(lifecycle)), pulls, lifecycle)));
+                    new ForwardService(controller, ServedCommands.of(lifecycle), null), pulls, lifecycle)));
         }
 
         private io.tidemark.controller.call.ActiveController whoIsActive() {

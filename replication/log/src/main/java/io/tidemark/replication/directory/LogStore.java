@@ -365,13 +365,9 @@ public final class LogStore implements AutoCloseable {
     /**
      * Deletes a log that its owner has {@link PartitionLog#retire}d, while no flush of it runs: renames its directory
      * now; {@link LogRemoval#remove} deletes it. Removes its checkpointed offsets first, so that they are not used for
-     * a later log of the same partition.
+     * a later log of the same partition. With a delay the files are left to {@link LogDirectory#removals}, and null is
+     * returned.
      */
-    public @Nullable LogRemoval delete(TopicPartition partition) throws IOException {
-        return delete(partition, 0);
-    }
-
-    /** The same, but with a delay the files are left to {@link LogDirectory#removals}, and null is returned. */
     public @Nullable LogRemoval delete(TopicPartition partition, long delayMs) throws IOException {
         moves.deleteUnfinished(partition);
         PartitionLog log = logs.remove(partition);

@@ -232,10 +232,6 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
         /** The decompressed size that any batch may have, and the largest record of a compacted topic. */
         public static final int MAX_UNPACKED_BYTES = 64 << 20;
 
-        public static final RecordRules DEFAULT = new RecordRules(false, Integer.MAX_VALUE, null);
-
-        public RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression) {
-            this(keysNeeded, maxRecordBytes, compression, null);
-        }
+        public static final RecordRules DEFAULT = new RecordRules(false, Integer.MAX_VALUE, null, null);
     }
 }

@@ -13,9 +13,4 @@ package io.tidemark.replication.request;
  */
 public record FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
         long logStartOffset, long unverifiedOffset) {
-    public FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
-            long logStartOffset) {
-        this(leader, leaderEpoch, fetchOffset, lastFetchedEpoch, logStartOffset,
-                FetchReader.Follower.ALL_VERIFIED);
-    }
 }

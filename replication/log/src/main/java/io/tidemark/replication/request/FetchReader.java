@@ -40,9 +40,5 @@ public sealed interface FetchReader {
     record Follower(int brokerId, long brokerEpoch, long logStartOffset,
             long unverifiedOffset) implements FetchReader {
         public static final long ALL_VERIFIED = Long.MAX_VALUE;
-
-        public Follower(int brokerId, long brokerEpoch, long logStartOffset) {
-            this(brokerId, brokerEpoch, logStartOffset, ALL_VERIFIED);
-        }
     }
 }

@@ -295,7 +295,7 @@ class LogStoreTest {
             append(log, "old");
             LogRegion region = ((LogRead.Records) log.read(0, 1, 1000, true)).region();
             log.retire();
-            LogRemoval removal = Objects.requireNonNull(store.delete(partition));
+            LogRemoval removal = Objects.requireNonNull(store.delete(partition, 0));
             assertThat(store.log(partition)).isNull();
 
             PartitionLog fresh = store.create(partition, TOPIC_ID);
@@ -318,7 +318,7 @@ class LogStoreTest {
         PartitionLog log = store.create(partition, TOPIC_ID);
         append(log, "old");
         log.retire();
-        store.delete(partition);
+        store.delete(partition, 0);
         store.closeCleanly(1);
         assertThat(names("a")).anyMatch(name -> name.endsWith("-delete"));
 

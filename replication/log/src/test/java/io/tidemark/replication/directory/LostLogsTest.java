@@ -88,7 +88,7 @@ class LostLogsTest {
         try (LogStore store = written(OsDisk.INSTANCE)) {
             store.checkpoint();
             Objects.requireNonNull(store.log(FULL)).retire();
-            Objects.requireNonNull(store.delete(FULL)).remove();
+            Objects.requireNonNull(store.delete(FULL, 0)).remove();
         }
         try (LogStore store = open()) {
             assertThat(store.lostLogs()).isEmpty();

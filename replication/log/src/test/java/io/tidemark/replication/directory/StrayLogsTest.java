@@ -84,7 +84,7 @@ class StrayLogsTest {
         write("b", ORDERS, EARLIER, 2);
         try (LogStore store = open("a", "b")) {
             Objects.requireNonNull(store.log(ORDERS)).retire();
-            Objects.requireNonNull(store.delete(ORDERS)).remove();
+            Objects.requireNonNull(store.delete(ORDERS, 0)).remove();
             assertThat(store.create(ORDERS, LATER, store.directories().getFirst()).logEndOffset()).isZero();
         }
         assertThat(strays("a")).hasSize(1);

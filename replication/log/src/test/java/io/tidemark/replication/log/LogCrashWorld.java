@@ -182,7 +182,7 @@ final class LogCrashWorld {
         deleting = victim.partition;
         victim.model.beginDeletion();
         victim.log.retire();
-        LogRemoval removal = store().delete(victim.partition);
+        LogRemoval removal = store().delete(victim.partition, 0);
         deleting = null;
         logs.remove(victim);
         models.remove(victim.partition);

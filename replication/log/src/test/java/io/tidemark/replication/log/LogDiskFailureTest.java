@@ -129,7 +129,7 @@ class LogDiskFailureTest {
         shard.run(() -> appendSome(log, ON_A));
         shard.run(groupCommit::flushIfDue);
         shard.run(log::retire);
-        LogRemoval removal = store.delete(ON_A);
+        LogRemoval removal = store.delete(ON_A, 0);
         if (removal != null)
             removal.remove();
         scheduler.runUntilIdle(1000);
@@ -148,7 +148,7 @@ class LogDiskFailureTest {
         store = open();
         assertThat(log(ON_A).logStartOffset()).isEqualTo(4);
         log(ON_A).retire();
-        LogRemoval removal = store.delete(ON_A);
+        LogRemoval removal = store.delete(ON_A, 0);
         if (removal != null)
             removal.remove();
         PartitionLog again = store.create(ON_A, Uuid.METADATA_TOPIC_ID);

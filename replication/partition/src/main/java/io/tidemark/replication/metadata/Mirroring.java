@@ -13,10 +13,6 @@ import java.util.Comparator;
  * @param countsAsCompacted whether its source may have compacted it, whatever the cleanup policy is now
  */
 public record Mirroring(boolean isReadOnly, int era, MirrorBounds bounds, boolean countsAsCompacted) {
-    public Mirroring(boolean isReadOnly, int era, MirrorBounds bounds) {
-        this(isReadOnly, era, bounds, false);
-    }
-
     /** Returns the state of one partition of a topic. */
     public static Mirroring of(MirroredTopicChanged topic, int partition) {
         MirrorBounds none = MirrorBounds.newBuilder().setPartition(partition).build();

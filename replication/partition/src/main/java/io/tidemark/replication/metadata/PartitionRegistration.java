@@ -24,12 +24,6 @@ public record PartitionRegistration(int leader, int leaderEpoch, int partitionEp
             throw new IllegalArgumentException("ISR " + isr + " is not within the replicas " + replicas);
     }
 
-    /** Creates the registration of a partition that was never mirrored. */
-    public PartitionRegistration(int leader, int leaderEpoch, int partitionEpoch, BrokerIds replicas,
-            BrokerIds isr) {
-        this(leader, leaderEpoch, partitionEpoch, replicas, isr, null);
-    }
-
     public static PartitionRegistration of(PartitionImage image, @Nullable Mirroring mirroring) {
         return new PartitionRegistration(image.leader(), image.leaderEpoch(), image.partitionEpoch(),
                 image.replicas(), image.isr(), mirroring);

@@ -61,15 +61,10 @@ public final class Partition {
     /**
      * Creates a replica without a role; it gets one by {@link #assign}.
      *
+     * @param originalName the name that its topic has in remote storage
      * @param log owned by the context's shard
      * @param minInsyncReplicas {@code min.insync.replicas}, at least 1
      */
-    public Partition(ReplicaContext context, TopicIdPartition partition, PartitionLog log,
-            LogDirectory directory, int minInsyncReplicas) {
-        this(context, partition, partition.topic(), log, directory, minInsyncReplicas);
-    }
-
-    /** Creates a replica whose topic may have another name in remote storage. */
     public Partition(ReplicaContext context, TopicIdPartition partition, String originalName,
             PartitionLog log,
             LogDirectory directory, int minInsyncReplicas) {

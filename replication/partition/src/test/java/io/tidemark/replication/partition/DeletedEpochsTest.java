@@ -71,7 +71,7 @@ class DeletedEpochsTest {
 
     private FetchedPartition fetch(int lastEpoch) {
         FetchReader reader = new FetchReader.Follower(FOLLOWER, it.registered.getOrDefault(FOLLOWER, 0L),
-                START);
+                START, FetchReader.Follower.ALL_VERIFIED);
         return it.call(
                 () -> it.partition.fetch(new PartitionFetch(reader, START, EPOCH, lastEpoch, 100), true));
     }

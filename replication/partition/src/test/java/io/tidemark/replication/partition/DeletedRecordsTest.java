@@ -47,7 +47,7 @@ class DeletedRecordsTest {
 
     private void followerFetches(int broker, long fetchOffset, long logStart) {
         FetchReader reader = new FetchReader.Follower(broker, it.registered.getOrDefault(broker, 0L),
-                logStart);
+                logStart, FetchReader.Follower.ALL_VERIFIED);
         it.run(() -> it.partition.fetch(new PartitionFetch(reader, fetchOffset, 1, 1, 100), true).release());
     }
 
@@ -107,7 +107,7 @@ class DeletedRecordsTest {
         for (int i = 1; i <= 50; i++) {
             Partition each = it.openAnother(i);
             it.run(() -> each.assign(
-                    new PartitionRegistration(OneReplica.SELF, 1, 2, BrokerIds.of(1), BrokerIds.of(1))));
+                    new PartitionRegistration(OneReplica.SELF, 1, 2, BrokerIds.of(1), BrokerIds.of(1), null)));
             it.produce(each, 1, Batches.of(it.scheduler.clock().wallMs(), new byte[10]));
             each.log().creation().sync(); // otherwise the first deletion of each log does that
             beside.add(each);

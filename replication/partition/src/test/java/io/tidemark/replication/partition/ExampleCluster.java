@@ -201,7 +201,7 @@ final class ExampleCluster {
         FetchPosition at = Objects.requireNonNull(follower.shard.call(fetching::nextFetch),
                 "it cannot fetch");
         FetchReader reader = new FetchReader.Follower(follower.id, follower.ownBrokerEpoch(),
-                at.logStartOffset());
+                at.logStartOffset(), FetchReader.Follower.ALL_VERIFIED);
         int line = output.size();
         LeaderResponse response = serve(broker(at.leader()),
                 new PartitionFetch(reader, at.fetchOffset(), at.leaderEpoch(), at.lastFetchedEpoch(),

@@ -37,9 +37,9 @@ class FollowerTest {
     @Test
     void followerAppendsTheLeadersBatchesAndFetchesFromItsNewEnd() {
         it.follow(2, 1);
-        assertThat(next()).isEqualTo(new FetchPosition(2, 1, 0, -1, 0));
+        assertThat(next()).isEqualTo(new FetchPosition(2, 1, 0, -1, 0, FetchReader.Follower.ALL_VERIFIED));
         fetched(0, 1, 0, 0);
-        assertThat(next()).isEqualTo(new FetchPosition(2, 1, 1, 1, 0));
+        assertThat(next()).isEqualTo(new FetchPosition(2, 1, 1, 1, 0, FetchReader.Follower.ALL_VERIFIED));
         assertThat(it.timesReady).isEqualTo(2);
     }
 
@@ -93,7 +93,7 @@ class FollowerTest {
         it.follow(3, 2);
         diverged(new EpochEndOffset(1, 2));
         assertThat(it.log.logEndOffset()).isEqualTo(2);
-        assertThat(next()).isEqualTo(new FetchPosition(3, 2, 2, 1, 0));
+        assertThat(next()).isEqualTo(new FetchPosition(3, 2, 2, 1, 0, FetchReader.Follower.ALL_VERIFIED));
         assertThat(logged.messages()).singleElement().asString().matches("Truncated \\S+ from offset 3 to 2");
     }
 
@@ -148,7 +148,7 @@ class FollowerTest {
         it.follow(3, 5);
         diverged(new EpochEndOffset(3, 9));
         assertThat(next()).as("KIP-279: what it has of epoch 4 is wrong, what it has of 1 may be right")
-                .isEqualTo(new FetchPosition(3, 5, 2, 1, 0));
+                .isEqualTo(new FetchPosition(3, 5, 2, 1, 0, FetchReader.Follower.ALL_VERIFIED));
     }
 
     @Test
@@ -170,7 +170,7 @@ class FollowerTest {
         it.run(() -> it.partition.fetching().fetched(position,
                 new LeaderResponse(Errors.OFFSET_OUT_OF_RANGE, -1, 40, null, NOTHING)));
         assertThat(it.log.logStartOffset()).isEqualTo(40);
-        assertThat(next()).isEqualTo(new FetchPosition(2, 1, 40, -1, 40));
+        assertThat(next()).isEqualTo(new FetchPosition(2, 1, 40, -1, 40, FetchReader.Follower.ALL_VERIFIED));
         fetched(40, 1, 41, 40);
         assertThat(it.log.highWatermark()).isEqualTo(41);
     }
@@ -204,7 +204,7 @@ class FollowerTest {
             ByteBuffer batch = Batches.placed(40, 1, 1, new byte[1], new byte[1], new byte[1]);
             it.run(() -> it.partition.fetching().fetched(amidst, answer(batch, 43, 41, null)));
             it.passMs(0);
-            assertThat(next()).isEqualTo(new FetchPosition(2, 1, 43, 1, 41));
+            assertThat(next()).isEqualTo(new FetchPosition(2, 1, 43, 1, 41, FetchReader.Follower.ALL_VERIFIED));
             assertThat(it.consumerFetches(41, false).bytes()).isPositive();
         }
     }
@@ -245,7 +245,7 @@ class FollowerTest {
     void divergenceOfALogThatHasBeenReplacedSinceIsIgnored() {
         it.follow(2, 2);
         fetched(0, 2, 0, 0);
-        FetchPosition before = new FetchPosition(2, 2, 1, 1, 0);
+        FetchPosition before = new FetchPosition(2, 2, 1, 1, 0, FetchReader.Follower.ALL_VERIFIED);
         it.run(() -> it.partition.fetching().fetched(before,
                 answer(NOTHING, 0, 0, new EpochEndOffset(1, 0))));
         assertThat(it.log.logEndOffset()).isEqualTo(1);
@@ -272,7 +272,7 @@ class FollowerTest {
         it.shard.run(() -> {
             it.partition.fetching().fetched(position, answer(NOTHING, 1, 0, new EpochEndOffset(1, 1)));
             it.partition
-                    .assign(new PartitionRegistration(1, 3, 99, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2)));
+                    .assign(new PartitionRegistration(1, 3, 99, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2), null));
             assertThat(it.partition.isLeader()).isFalse();
             assertThat(it.partition
                     .fetch(new PartitionFetch(new FetchReader.Consumer(false, false), 0, -1, -1, 9),

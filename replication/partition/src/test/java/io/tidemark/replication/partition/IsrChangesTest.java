@@ -348,7 +348,7 @@ class IsrChangesTest {
         it.followerFetches(3, 0, 1);
         it.accept();
         it.run(() -> it.partition
-                .assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2))));
+                .assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2), null)));
         assertThat(it.isr()).isEqualTo(BrokerIds.of(1, 2, 3));
     }
 

@@ -133,7 +133,7 @@ class LeaderAppendsTest {
         ProduceResults ofThisTurn = new ProduceResults();
         it.shard.run(() -> {
             it.partition.append(OneReplica.request(1, Batches.of(1, new byte[10]), -1, ofThisTurn));
-            it.partition.assign(new PartitionRegistration(2, 2, 9, ids(1, 2, 3), ids(1, 2, 3)));
+            it.partition.assign(new PartitionRegistration(2, 2, 9, ids(1, 2, 3), ids(1, 2, 3), null));
         });
         it.passMs(0);
         assertThat(all.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
@@ -284,7 +284,7 @@ class LeaderAppendsTest {
                 .append(OneReplica.request(ALL, Batches.of(1, new byte[10]), -1, produceResults)));
         while (!produceResults.isWaiting()) step(flushing);
         assertThat(flushing.log.recoveryPoint()).isZero();
-        FetchReader reader = new FetchReader.Follower(2, 20, 0);
+        FetchReader reader = new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED);
         FetchedPartition found = flushing.shard
                 .call(() -> flushing.partition.fetch(new PartitionFetch(reader, 1, 1, 1, 100), true));
         found.release();

@@ -34,7 +34,7 @@ class ManyDirtyLogsTest {
         for (int i = 0; i < count; i++) {
             Partition partition = it.openAnother(++opened);
             it.run(() -> partition
-                    .assign(new PartitionRegistration(1, 2, 2, BrokerIds.of(1), BrokerIds.of(1))));
+                    .assign(new PartitionRegistration(1, 2, 2, BrokerIds.of(1), BrokerIds.of(1), null)));
             for (int batch = 0; batch < 2; batch++)
                 it.produce(partition, 1, Batches.keyed(Compression.NONE, RecordBatch.NO_PRODUCER_ID, 0, false,
                         new SimpleRecord(it.scheduler.clock().wallMs(), new byte[1], new byte[1])));

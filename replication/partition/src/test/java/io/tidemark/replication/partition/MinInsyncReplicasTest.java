@@ -41,7 +41,7 @@ class MinInsyncReplicasTest {
     void requirementShrinksWithTheNumberOfReplicas() {
         it.lead(1, 1, 2);
         BrokerIds left = BrokerIds.of(1, 2);
-        it.run(() -> it.partition.assign(new PartitionRegistration(1, 1, 100, left, left)));
+        it.run(() -> it.partition.assign(new PartitionRegistration(1, 1, 100, left, left, null)));
         ProduceResults produceResults = it.produce(ALL);
         it.followerFetches(2, 1, 1);
         assertThat(produceResults.error()).isEqualTo(Errors.NONE);
@@ -52,7 +52,7 @@ class MinInsyncReplicasTest {
         it.lead(1, 1);
         it.produce(1);
         it.run(() -> it.partition
-                .assign(new PartitionRegistration(2, 2, 100, BrokerIds.of(1, 2, 3), BrokerIds.of(2)), 1));
+                .assign(new PartitionRegistration(2, 2, 100, BrokerIds.of(1, 2, 3), BrokerIds.of(2), null), 1));
         assertThat(it.log.highWatermark()).isZero();
     }
 
@@ -62,7 +62,7 @@ class MinInsyncReplicasTest {
         alone.lead(1, 1, 2);
         alone.produce(1);
         alone.run(() -> alone.partition
-                .assign(new PartitionRegistration(1, 1, 100, BrokerIds.of(1, 2, 3), BrokerIds.of(1)), 2));
+                .assign(new PartitionRegistration(1, 1, 100, BrokerIds.of(1, 2, 3), BrokerIds.of(1), null), 2));
         assertThat(alone.log.highWatermark()).isZero();
     }
 
@@ -77,7 +77,7 @@ class MinInsyncReplicasTest {
     @Test
     void singleReplicaIsSufficient() {
         BrokerIds alone = BrokerIds.of(1);
-        it.run(() -> it.partition.assign(new PartitionRegistration(1, 1, 100, alone, alone)));
+        it.run(() -> it.partition.assign(new PartitionRegistration(1, 1, 100, alone, alone, null)));
         assertThat(it.produce(ALL).error()).isEqualTo(Errors.NONE);
         assertThat(it.log.highWatermark()).isEqualTo(1);
     }

@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MirroredLeaderTest {
     private static final int EPOCH = Era.firstEpoch(1);
     private static final MirrorBounds NO_BOUNDS = MirrorBounds.getDefaultInstance();
-    private static final Mirroring READ_ONLY = new Mirroring(true, 1, NO_BOUNDS);
-    private static final Mirroring PROMOTED = new Mirroring(false, 1, NO_BOUNDS);
+    private static final Mirroring READ_ONLY = new Mirroring(true, 1, NO_BOUNDS, false);
+    private static final Mirroring PROMOTED = new Mirroring(false, 1, NO_BOUNDS, false);
     private static final long PRODUCER = 7;
 
     private final OneReplica it = new OneReplica(
@@ -78,7 +78,7 @@ class MirroredLeaderTest {
     @Test
     void aFollowerWithLaterEpochsOfTheSourceTruncates() {
         copy(plain(0, 3));
-        PartitionFetch fetch = new PartitionFetch(new FetchReader.Follower(2, 20, 0), 9, EPOCH, 4, 100);
+        PartitionFetch fetch = new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), 9, EPOCH, 4, 100);
         assertThat(it.call(() -> it.partition.fetch(fetch, true)).diverging())
                 .isEqualTo(new EpochEndOffset(3, 1));
     }
@@ -116,7 +116,7 @@ class MirroredLeaderTest {
 
     @Test
     void aLogBelowItsBaseOffsetBeginsThereOnce() {
-        Mirroring based = new Mirroring(true, 1, NO_BOUNDS.toBuilder().setBaseOffset(500).build());
+        Mirroring based = new Mirroring(true, 1, NO_BOUNDS.toBuilder().setBaseOffset(500).build(), false);
         it.lead(EPOCH + 1, based);
         copy(plain(500, 0));
         it.lead(EPOCH + 2, based);
@@ -125,7 +125,7 @@ class MirroredLeaderTest {
 
     @Test
     void recordsThatTheSourceHasDeletedWithinItsFirstBatchAreNeverCommittedAsReadable() {
-        it.lead(EPOCH + 1, new Mirroring(true, 1, NO_BOUNDS.toBuilder().setLogStartOffset(2).build()));
+        it.lead(EPOCH + 1, new Mirroring(true, 1, NO_BOUNDS.toBuilder().setLogStartOffset(2).build(), false));
         copy(MemoryRecords.withRecords(0, Compression.NONE, 0, record(), record(), record()).buffer());
         it.followerFetches(2, 3, EPOCH + 1);
         it.followerFetches(3, 3, EPOCH + 1);
@@ -135,7 +135,7 @@ class MirroredLeaderTest {
     @Test
     void aTruncationIsAgreedWhenAllReplicasInSyncHaveFetched() {
         copy(plain(0, 3), plain(1, 3));
-        it.lead(EPOCH + 1, new Mirroring(true, 1, NO_BOUNDS.toBuilder().setTruncationOffset(1).build()));
+        it.lead(EPOCH + 1, new Mirroring(true, 1, NO_BOUNDS.toBuilder().setTruncationOffset(1).build(), false));
         assertThat(it.log.logEndOffset()).isEqualTo(1);
         it.followerFetches(2, 1, EPOCH + 1);
         it.followerFetches(3, 2, EPOCH + 1);

@@ -74,7 +74,7 @@ final class ModelPartitionController {
     Image image() {
         PartitionRegistration partition = new PartitionRegistration(leader, leaderEpoch, partitionEpoch,
                 replicas,
-                isr);
+                isr, null);
         return new Image(version, partition, elr, Map.copyOf(brokers));
     }
 

@@ -205,7 +205,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     Partition openAnother(int number) {
         Partition beside = open(number);
         run(() -> beside.assign(
-                new PartitionRegistration(SELF, 1, 1, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3))));
+                new PartitionRegistration(SELF, 1, 1, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3), null)));
         return beside;
     }
 
@@ -358,7 +358,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     /** Applies a new registration with this leader, leader epoch and ISR. */
     void assign(int leader, int leaderEpoch, int... isr) {
         PartitionRegistration next = new PartitionRegistration(leader, leaderEpoch, ++partitionEpoch,
-                BrokerIds.of(1, 2, 3), BrokerIds.of(isr));
+                BrokerIds.of(1, 2, 3), BrokerIds.of(isr), null);
         run(() -> partition.assign(next));
     }
 
@@ -414,7 +414,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     FetchedPartition followerFetches(int broker, long brokerEpoch, long offset, int leaderEpoch) {
-        FetchReader reader = new FetchReader.Follower(broker, brokerEpoch, 0);
+        FetchReader reader = new FetchReader.Follower(broker, brokerEpoch, 0, FetchReader.Follower.ALL_VERIFIED);
         FetchedPartition found = call(() -> partition
                 .fetch(new PartitionFetch(reader, offset, leaderEpoch, PartitionFetch.NO_EPOCH, 1 << 20),
                         true));

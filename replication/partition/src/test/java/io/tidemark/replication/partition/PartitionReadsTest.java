@@ -110,7 +110,7 @@ class PartitionReadsTest {
         it.produce(1);
         it.lead(4, 1, 2);
         it.produce(1);
-        FetchReader follower = new FetchReader.Follower(2, 20, 0);
+        FetchReader follower = new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED);
         PartitionFetch ofEpoch2 = new PartitionFetch(follower, 2, 4, 2, 100);
         FetchedPartition answer = it.call(() -> it.partition.fetch(ofEpoch2, true));
         assertThat(answer.diverging()).isEqualTo(new EpochEndOffset(1, 1));
@@ -230,7 +230,7 @@ class PartitionReadsTest {
         assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
         assertThat(results).isEmpty();
 
-        FetchReader follower = new FetchReader.Follower(2, 20, 1);
+        FetchReader follower = new FetchReader.Follower(2, 20, 1, FetchReader.Follower.ALL_VERIFIED);
         it.run(() -> it.partition.fetch(new PartitionFetch(follower, 2, 1, 1, 100), true));
         assertThat(results).containsExactly("NONE 1");
     }

@@ -88,7 +88,7 @@ class ReadReplicaTest {
         it.near.add(2);
         it.lead(1, 1, 2);
         it.produce(ALL);
-        FetchReader later = new FetchReader.Follower(2, 20, 1);
+        FetchReader later = new FetchReader.Follower(2, 20, 1, FetchReader.Follower.ALL_VERIFIED);
         it.run(() -> it.partition.fetch(new PartitionFetch(later, 1, 1, PartitionFetch.NO_EPOCH, 100), true)
                 .release());
         assertThat(preferred("near", 0)).isEqualTo(NONE);
@@ -250,7 +250,7 @@ class ReadReplicaTest {
     }
 
     private static PartitionFetch follower(long offset) {
-        return new PartitionFetch(new FetchReader.Follower(2, 20, 0), offset, 1, -1, 1 << 20);
+        return new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), offset, 1, -1, 1 << 20);
     }
 
     private FetchedPartition fetch(String rack, long offset) {
@@ -264,7 +264,7 @@ class ReadReplicaTest {
     }
 
     private FetchPosition position(long offset) {
-        return new FetchPosition(2, 1, offset, offset == 0 ? -1 : 1, 0);
+        return new FetchPosition(2, 1, offset, offset == 0 ? -1 : 1, 0, FetchReader.Follower.ALL_VERIFIED);
     }
 
     /** Handles the leader's response to a fetch from this offset. */

@@ -37,7 +37,7 @@ class ReentrantAppendsTest {
             write();
             it.partition.assign(
                     new PartitionRegistration(nextLeader, 2, 2, BrokerIds.of(1, 2, 3),
-                            BrokerIds.of(1, 2, 3)));
+                            BrokerIds.of(1, 2, 3), null));
         });
         assertThat(it.log.nextOffset()).isEqualTo(1);
         assertThat(responses).containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER,

@@ -47,7 +47,7 @@ final class SimulatedFetcher implements FetchSchedule {
     private void send(FetchPosition position) {
         SimulatedBroker leader = simulation().broker(position.leader());
         FetchReader reader = new FetchReader.Follower(follower.broker().id, follower.ownBrokerEpoch(),
-                position.logStartOffset());
+                position.logStartOffset(), FetchReader.Follower.ALL_VERIFIED);
         int maxBytes = 300 + simulation().random.nextInt(3000);
         PartitionFetch fetch = new PartitionFetch(reader, position.fetchOffset(), position.leaderEpoch(),
                 position.lastFetchedEpoch(), maxBytes);

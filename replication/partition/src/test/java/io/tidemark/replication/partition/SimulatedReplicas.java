@@ -67,7 +67,7 @@ public final class SimulatedReplicas {
     /** Opens a partition's log, and creates it if necessary. */
     public static Partition open(ReplicaContext context, LogStore store, TopicIdPartition id, int minInsync) {
         PartitionLog log = store.create(id.topicPartition(), id.topicId());
-        return new Partition(context, id, log,
+        return new Partition(context, id, id.topic(), log,
                 Objects.requireNonNull(store.directoryOf(id.topicPartition())), minInsync);
     }
 

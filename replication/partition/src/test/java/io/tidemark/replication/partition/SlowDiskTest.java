@@ -107,7 +107,7 @@ class SlowDiskTest implements DirectoryWrites {
                 .mapToObj(each -> it.open(new TopicIdPartition(new Uuid(7, each), 0, "wide" + each)))
                 .toList();
         for (Partition each : wide) {
-            it.run(() -> each.assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1), BrokerIds.of(1))));
+            it.run(() -> each.assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1), BrokerIds.of(1), null)));
             writeOf("wide", each, 1, BATCH_BYTES);
             writeOf("narrow", it.partition, 1, BATCH_BYTES);
         }
@@ -125,7 +125,7 @@ class SlowDiskTest implements DirectoryWrites {
         bytesPerMs = 1_000;
         Partition other = broker.open(new TopicIdPartition(new Uuid(7, 7), 0, "other"));
         PartitionRegistration following = new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2, 3),
-                isInSync ? BrokerIds.of(1, 2) : BrokerIds.of(2));
+                isInSync ? BrokerIds.of(1, 2) : BrokerIds.of(2), null);
         broker.run(() -> List.of(broker.partition, other).forEach(each -> each.assign(following)));
 
         ReplicaFetching copying = broker.partition.fetching();
@@ -153,7 +153,7 @@ class SlowDiskTest implements DirectoryWrites {
     private ReplicaFetching followPartition(int number) {
         Partition replica = it.open(new TopicIdPartition(new Uuid(7, 7), number, "wide"));
         it.run(() -> replica
-                .assign(new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2), BrokerIds.of(1, 2))));
+                .assign(new PartitionRegistration(2, 2, 2, BrokerIds.of(1, 2), BrokerIds.of(1, 2), null)));
         return replica.fetching();
     }
 

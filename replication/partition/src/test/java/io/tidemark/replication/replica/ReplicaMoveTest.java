@@ -141,7 +141,7 @@ class ReplicaMoveTest {
                 it.it.shard.run(() -> {
                     assertThat(fetch(0, new FetchReader.Consumer(false, true)).error())
                             .isEqualTo(Errors.NONE);
-                    assertThat(fetch(4, new FetchReader.Follower(2, 20, 0)).error()).isEqualTo(Errors.NONE);
+                    assertThat(fetch(4, new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED)).error()).isEqualTo(Errors.NONE);
                     it.it.partition.append(OneReplica.request(ProduceRequest.ALL, batch,
                             ProduceRequest.ANY_EPOCH, produceResults));
                 });

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -70,7 +71,7 @@ public final class FilterFuzzer implements FuzzTarget {
                 case 0 -> checkField(SearchFilters.of(null, false, null, null, in.text()), in.rest());
                 case 1 -> checkText(SearchFilters.of(in.text(), true, in.text(), in.text(), null), in.rest());
                 case 2 -> checkCursor(SearchCursor.decode(in.text()));
-                case 3 -> checkRecord(RecordJsonParser.parse("orders", in.text().getBytes(UTF_8)));
+                case 3 -> checkRecord(RecordJsonParser.parse("orders", in.text().getBytes(UTF_8), Set.of()));
                 default -> Position.parse(in.text(), SystemClock.INSTANCE);
             }
             return true;
@@ -147,7 +148,7 @@ public final class FilterFuzzer implements FuzzTarget {
         StringWriter line = new StringWriter();
         new JsonLines(line).write(RecordJson.of(consumed));
         ProducerRecord<byte[], byte[]> again = assertDoesNotThrow(
-                () -> RecordJsonParser.parse("orders", line.toString().getBytes(UTF_8)));
+                () -> RecordJsonParser.parse("orders", line.toString().getBytes(UTF_8), Set.of()));
         assertThat(again.key()).isEqualTo(sent.key());
         assertThat(again.value()).isEqualTo(sent.value());
         assertThat(again.headers().toArray()).extracting(each -> each.value())

@@ -3,6 +3,7 @@ package io.tidemark.broker.net.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.common.peer.PeerNetwork;
 import io.tidemark.common.system.ShardGroup;
 import io.tidemark.common.system.SystemClock;
@@ -37,7 +38,7 @@ class BrokerConnectorTest {
     private String connect(TestBroker broker, String clusterId, int brokerId) throws Exception {
         CompletableFuture<String> result = new CompletableFuture<>();
         BrokerConnector connector = BrokerConnector.of(shards.shard(0), Runnable::run,
-                LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)),
+                LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SocketBuffers.AUTOMATIC,
                 () -> clusterId);
         shards.shard(0).execute(
                 () -> connector.open(brokerId, "127.0.0.1", broker.port(), new BrokerLink.Listener() {

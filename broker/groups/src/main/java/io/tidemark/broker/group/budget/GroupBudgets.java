@@ -44,10 +44,6 @@ public record GroupBudgets(MemoryBudget offsets, MemoryBudget groups) {
         return new GroupBudgets(budgets.of(StateKind.OFFSETS), budgets.of(StateKind.GROUPS));
     }
 
-    public static GroupBudgets unlimited() {
-        return of(MemoryBudgets.unlimited());
-    }
-
     public boolean admitsOffsets(long bytes, Need need) {
         return need.fits(bytes, offsets);
     }

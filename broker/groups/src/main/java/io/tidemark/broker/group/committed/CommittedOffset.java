@@ -20,11 +20,6 @@ public record CommittedOffset(long offset, int leaderEpoch, String metadata, lon
     public static final long NO_TIMESTAMP = -1;
     public static final long NOT_ON_COPY = Long.MIN_VALUE;
 
-    public CommittedOffset(long offset, int leaderEpoch, String metadata, long commitTimestampMs,
-            long expireTimestampMs, Uuid topicId) {
-        this(offset, leaderEpoch, metadata, commitTimestampMs, expireTimestampMs, topicId, NOT_ON_COPY);
-    }
-
     /** Returns whether a client has committed it while the topic was a mirror's read-only copy. */
     public boolean isOnCopy() {
         return lastCopiedOffset != NOT_ON_COPY;

@@ -44,11 +44,6 @@ public final class PartitionSet {
         return of(topics);
     }
 
-    /** Returns partitions of one topic. */
-    public static PartitionSet of(Uuid topicId, int... numbers) {
-        return of(Map.of(topicId, IntStream.of(numbers).boxed().toList()));
-    }
-
     private static PartitionSet of(SortedMap<Uuid, int[]> topics) {
         return topics.isEmpty() ? EMPTY : new PartitionSet(topics);
     }

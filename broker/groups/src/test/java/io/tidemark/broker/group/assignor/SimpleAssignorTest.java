@@ -22,10 +22,10 @@ class SimpleAssignorTest {
     }
 
     private static PartitionSet partitions(SeededRandomness random) {
-        PartitionSet all = PartitionSet.of(topic(0), 3);
+        PartitionSet all = PartitionSet.of(Map.of(topic(0), List.of(3)));
         for (int topic = 0; topic < 1 + random.nextInt(4); topic++)
             for (int number = 0; number < random.nextInt(12); number++)
-                all = all.plus(PartitionSet.of(topic(topic), number));
+                all = all.plus(PartitionSet.of(Map.of(topic(topic), List.of(number))));
         return all;
     }
 
@@ -87,7 +87,7 @@ class SimpleAssignorTest {
 
     @Test
     void whoJoinsOrLeavesMovesLittle() {
-        PartitionSet partitions = PartitionSet.of(topic(0), 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+        PartitionSet partitions = PartitionSet.of(Map.of(topic(0), List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)));
         Map<String, Sharer> members = members(3, partitions.topicIds());
         Map<String, PartitionSet> before = SimpleAssignor.assign(partitions, members);
 

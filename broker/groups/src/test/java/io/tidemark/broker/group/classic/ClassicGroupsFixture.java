@@ -10,6 +10,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.budget.MemoryBudgets;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.sim.SeededRandomness;
 import java.nio.ByteBuffer;
@@ -51,7 +52,7 @@ final class ClassicGroupsFixture {
     /** Starts from the state of an earlier coordinator. */
     ClassicGroupsFixture(GroupSettings settings, GroupsState loaded, long nowMs) {
         GroupStateMachine created = new GroupStateMachine(settings, new MetadataCache(NodeConfigs.of(), null),
-                new SeededRandomness(nowMs + 1), _ -> {}, GroupBudgets.unlimited());
+                new SeededRandomness(nowMs + 1), _ -> {}, GroupBudgets.of(MemoryBudgets.unlimited()));
         this.groups = created.classic();
         this.machine = new SteppedMachine<>(new GroupLogFormat(), created, loaded, nowMs);
     }

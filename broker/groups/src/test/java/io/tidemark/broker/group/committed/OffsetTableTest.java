@@ -23,7 +23,7 @@ class OffsetTableTest {
         return new CommittedOffset(random.nextLong(), random.nextInt(3) - 1,
                 random.oneIn(8) ? "m".repeat(random.nextInt(9)) : "", random.nextLong(),
                 random.oneIn(16) ? random.nextLong() : CommittedOffset.NO_TIMESTAMP,
-                random.oneIn(16) ? Uuid.ZERO_UUID : new Uuid(1, 1));
+                random.oneIn(16) ? Uuid.ZERO_UUID : new Uuid(1, 1), CommittedOffset.NOT_ON_COPY);
     }
 
     @Test

@@ -40,7 +40,7 @@ class GroupSeriesTest {
     private static GroupRecord committed(String group, String topic, int partition, long offset,
             Uuid topicId) {
         return new GroupRecord.OffsetCommitted(group, new TopicPartition(topic, partition),
-                new CommittedOffset(offset, -1, "", 0, -1, topicId));
+                new CommittedOffset(offset, -1, "", 0, -1, topicId, CommittedOffset.NOT_ON_COPY));
     }
 
     private static GroupsState groups(GroupRecord... records) {

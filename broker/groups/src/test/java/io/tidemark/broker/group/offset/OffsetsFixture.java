@@ -9,6 +9,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.budget.MemoryBudgets;
 import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -42,7 +43,7 @@ final class OffsetsFixture {
     SteppedMachine<GroupsState, GroupRecord> runtime;
 
     OffsetsFixture() {
-        this(GroupBudgets.unlimited());
+        this(GroupBudgets.of(MemoryBudgets.unlimited()));
     }
 
     OffsetsFixture(GroupBudgets budgets) {

@@ -16,6 +16,7 @@ import io.tidemark.broker.group.state.StoredStates;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.MemoryShareStates;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.common.budget.MemoryBudgets;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.sim.SeededRandomness;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ final class ShareGroupsFixture {
         });
         groups = new GroupStateMachine(new GroupSettings(0, 6_000, 1_800_000, 100, 4_096, 604_800_000L,
                 600_000L), metadata, new SeededRandomness(nowMs + 1), store == null ? own : store,
-                GroupBudgets.unlimited());
+                GroupBudgets.of(MemoryBudgets.unlimited()));
         machine = new SteppedMachine<>(new GroupLogFormat(), groups, loaded, nowMs);
         isReady = true;
         deliverAll();

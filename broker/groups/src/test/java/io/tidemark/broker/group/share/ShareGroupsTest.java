@@ -21,7 +21,9 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
@@ -41,7 +43,7 @@ class ShareGroupsTest {
     }
 
     private static PartitionSet ofA(int... numbers) {
-        return PartitionSet.of(id("a"), numbers);
+        return PartitionSet.of(Map.of(id("a"), IntStream.of(numbers).boxed().toList()));
     }
 
     private long startOffset(String topic, int partition) {
@@ -98,7 +100,7 @@ class ShareGroupsTest {
         fixture.topic("b", 1);
         fixture.send(joining("one", "a", "b"));
         assertThat(assigned(fixture.send(staying("one", 4))))
-                .isEqualTo(ofA(0, 1).plus(PartitionSet.of(id("b"), 0)));
+                .isEqualTo(ofA(0, 1).plus(PartitionSet.of(Map.of(id("b"), List.of(0)))));
         assertThat(startOffset("a", 0)).isEqualTo(ShareState.UNDECIDED);
         assertThat(startOffset("a", 1)).isZero();
         assertThat(startOffset("b", 0)).isEqualTo(ShareState.UNDECIDED);
@@ -125,7 +127,7 @@ class ShareGroupsTest {
         fixture.cleanUp();
 
         assertThat(fixture.states.partitions()).containsExactly(new SharePartitionId(GROUP, id("b"), 0));
-        assertThat(assigned(fixture.send(staying("one", 5)))).isEqualTo(PartitionSet.of(id("b"), 0));
+        assertThat(assigned(fixture.send(staying("one", 5)))).isEqualTo(PartitionSet.of(Map.of(id("b"), List.of(0))));
     }
 
     @Test

@@ -17,7 +17,7 @@ class GroupsStateTest {
     private static final StoredGroup EMPTY_GROUP = new StoredGroup("consumer", 1, null, null, 0, List.of());
 
     private static CommittedOffset offset(long offset) {
-        return new CommittedOffset(offset, -1, "", 0, -1, Uuid.ZERO_UUID);
+        return new CommittedOffset(offset, -1, "", 0, -1, Uuid.ZERO_UUID, CommittedOffset.NOT_ON_COPY);
     }
 
     @Test

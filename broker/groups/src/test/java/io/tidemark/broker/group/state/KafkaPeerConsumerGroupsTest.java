@@ -24,6 +24,7 @@ import io.tidemark.broker.group.state.ConsumerMember.Protocol;
 import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Compares the records of consumer groups with those of Apache Kafka's own coordinator, byte for byte. */
@@ -71,7 +72,7 @@ class KafkaPeerConsumerGroupsTest {
         Object target = record("ConsumerGroupTargetAssignmentMemberValue$TopicPartition");
         call(target, "setTopicId", topicId());
         call(target, "setPartitions", List.of(0, 2));
-        assertSame(new TargetChanged("g", "m", PartitionSet.of(TOPIC, 0, 2)),
+        assertSame(new TargetChanged("g", "m", PartitionSet.of(Map.of(TOPIC, List.of(0, 2)))),
                 call(key("ConsumerGroupTargetAssignmentMemberKey"), "setMemberId", "m"), 7,
                 call(record("ConsumerGroupTargetAssignmentMemberValue"), "setTopicPartitions",
                         List.of(target)));
@@ -86,10 +87,10 @@ class KafkaPeerConsumerGroupsTest {
         if (hasEpochs(assigned))
             call(assigned, "setAssignmentEpochs", List.of(3, 5));
         call(value, "setAssignedPartitions", List.of(assigned));
-        AssignedPartitions epochs = AssignedPartitions.since(3, PartitionSet.of(TOPIC, 0)).plus(5,
-                PartitionSet.of(TOPIC, 1));
+        AssignedPartitions epochs = AssignedPartitions.since(3, PartitionSet.of(Map.of(TOPIC, List.of(0)))).plus(5,
+                PartitionSet.of(Map.of(TOPIC, List.of(1))));
         AssignedPartitions expected = hasEpochs(assigned) ? epochs
-                : AssignedPartitions.since(5, PartitionSet.of(TOPIC, 0, 1));
+                : AssignedPartitions.since(5, PartitionSet.of(Map.of(TOPIC, List.of(0, 1))));
         AssignmentChanged ours = new AssignmentChanged("g", "m",
                 new MemberAssignment(5, 4, Phase.REVOKING, expected, AssignedPartitions.NONE));
         Object key = call(key("ConsumerGroupCurrentMemberAssignmentKey"), "setMemberId", "m");

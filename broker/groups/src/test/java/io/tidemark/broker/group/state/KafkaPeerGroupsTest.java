@@ -49,7 +49,7 @@ class KafkaPeerGroupsTest {
             Uuid topicId = expires || random.oneIn(2) ? Uuid.ZERO_UUID
                     : new Uuid(random.nextLong(), random.nextLong());
             CommittedOffset offset = new CommittedOffset(random.nextLong(), epoch, string(random),
-                    random.nextLong() >>> 1, expires ? random.nextLong() >>> 1 : -1, topicId);
+                    random.nextLong() >>> 1, expires ? random.nextLong() >>> 1 : -1, topicId, CommittedOffset.NOT_ON_COPY);
             String group = string(random);
             TopicPartition partition = new TopicPartition(string(random), random.nextInt(1_000));
             Object kafkas = callStatic(HELPERS, "newOffsetCommitRecord", group, partition.topic(),
@@ -151,7 +151,7 @@ class KafkaPeerGroupsTest {
                     KafkaCoordinatorClasses.bytes(value, version))).as("version %d", version)
                     .isEqualTo(new GroupRecord.OffsetCommitted("g", new TopicPartition("t", 3),
                             new CommittedOffset(7, version >= 3 ? 2 : -1, "note", 5, version == 1 ? 9 : -1,
-                                    topicId)));
+                                    topicId, CommittedOffset.NOT_ON_COPY)));
         }
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the records of share groups with those of Apache Kafka's own coordinator, byte for byte. */
 class KafkaPeerShareGroupsTest {
-    private static final PartitionSet PARTITIONS = PartitionSet.of(TOPIC, 0, 2);
+    private static final PartitionSet PARTITIONS = PartitionSet.of(Map.of(TOPIC, List.of(0, 2)));
 
     private static Object memberKey(String name) {
         return call(key(name), "setMemberId", "m");

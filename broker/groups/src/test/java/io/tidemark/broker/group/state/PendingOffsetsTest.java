@@ -37,7 +37,7 @@ class PendingOffsetsTest {
     }
 
     private static CommittedOffset offset(long offset) {
-        return new CommittedOffset(offset, -1, "", 0, -1, Uuid.ZERO_UUID);
+        return new CommittedOffset(offset, -1, "", 0, -1, Uuid.ZERO_UUID, CommittedOffset.NOT_ON_COPY);
     }
 
     private static GroupRecord committed(long offset) {

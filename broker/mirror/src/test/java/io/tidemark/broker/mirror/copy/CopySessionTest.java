@@ -40,7 +40,7 @@ class CopySessionTest {
                         .with(new LogConfig.Compaction(isCompacted, 0.5, 0, Long.MAX_VALUE,
                                 1_000)),
                 2);
-        replica.lead(OWN_EPOCH, new Mirroring(true, 1, MirrorBounds.getDefaultInstance()));
+        replica.lead(OWN_EPOCH, new Mirroring(true, 1, MirrorBounds.getDefaultInstance(), false));
         copy = new PartitionCopy(replica.scheduler.clock(),
                 new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, isMarked, true),
                 Objects.requireNonNull(replica.partition.mirroring()));

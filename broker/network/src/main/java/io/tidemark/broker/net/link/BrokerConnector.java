@@ -18,12 +18,6 @@ public interface BrokerConnector {
      * @param resolver resolves host names, which may block
      */
     static BrokerConnector of(EventLoopShard shard, Executor resolver, LinkSecurity security,
-            Supplier<String> clusterId) {
-        return of(shard, resolver, security, SocketBuffers.AUTOMATIC, clusterId);
-    }
-
-    /** The same with these sizes of the connections' buffers. */
-    static BrokerConnector of(EventLoopShard shard, Executor resolver, LinkSecurity security,
             SocketBuffers buffers, Supplier<String> clusterId) {
         return (brokerId, host, port, listener) -> BrokerLink
                 .open(shard, resolver, security, buffers, host, port, CONNECT_TIMEOUT_MS, listener)

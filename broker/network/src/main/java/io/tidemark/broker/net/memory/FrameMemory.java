@@ -32,10 +32,6 @@ public final class FrameMemory {
     private final Map<Shard, ShardLanes> lanes = new HashMap<>();
     private final MemoryLane oversized;
 
-    public FrameMemory(long bytes, List<? extends Shard> shards) {
-        this(bytes, shards, List.of());
-    }
-
     /** Gives half of the bytes to large writes, a quarter to oversized frames, and an eighth to each other lane. */
     public FrameMemory(long bytes, List<? extends Shard> shards, List<? extends Shard> otherHosts) {
         for (Shard each : shards)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.Waits;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.peer.BrokerCalls;
@@ -209,7 +210,7 @@ class ReplicatedSchemaLogTest {
         Listener address = Listener.newBuilder().setHost("127.0.0.1").setPort(broker.port()).build();
         connections.add(new BrokerCalls(context.metadataShard(), _ -> Optional.of(address),
                 BrokerConnector.of((EventLoopShard) context.metadataShard(), context.io(),
-                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)),
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SocketBuffers.AUTOMATIC,
                         () -> "")));
         return connections.getLast();
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.share.deadletter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.peer.BrokerCalls;
@@ -61,7 +62,7 @@ class LetterAppendsTest {
         BrokerCalls calls = new BrokerCalls(shards.shard(0), _ -> Optional.of(
                 Listener.newBuilder().setHost("127.0.0.1").setPort(leader.port()).build()),
                 BrokerConnector.of(shards.shard(0), Runnable::run,
-                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), () -> ""));
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SocketBuffers.AUTOMATIC, () -> ""));
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
         new LetterAppends(images, leader.host, calls, SystemClock.INSTANCE).append(
                 new TopicIdPartition(id, 0, "dlq.a"), MemoryRecords.withRecords(Compression.NONE, letters),

@@ -104,7 +104,7 @@ final class VerifierFixture {
         ReplicaContext context = new ReplicaContext(SELF, shard, scheduler.clock(),
                 process.pool("io", 1, 10, MAX_IO_MS), faults, (_, _) -> {}, new AllAlive(), _ -> {},
                 ReplicationLimits.DEFAULT, new ReplicationThrottles(scheduler.clock(), 1, 1));
-        return new Partition(context, ID, log, directory(), 1);
+        return new Partition(context, ID, ID.topic(), log, directory(), 1);
     }
 
     private LogDirectory directory() {
@@ -137,7 +137,7 @@ final class VerifierFixture {
         epoch++;
         int leader = leads ? SELF : OTHER;
         shard.run(() -> partition.assign(new PartitionRegistration(leader, epoch, epoch,
-                BrokerIds.of(SELF, OTHER), BrokerIds.of(leader))));
+                BrokerIds.of(SELF, OTHER), BrokerIds.of(leader), null)));
         passMs(0);
     }
 

@@ -46,12 +46,7 @@ public final class RecordJsonParser {
         this.withSchema = withSchema;
     }
 
-    /** Parses a line as a record for a topic. */
-    public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line) throws MalformedLine {
-        return parse(topic, line, Set.of());
-    }
-
-    /** Parses a line of which some parts are to be encoded with a schema: these stay JSON, even if they are strings. */
+    /** Parses a line as a record. Parts that are to be encoded with a schema stay JSON, even if they are strings. */
     public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line, Set<RecordPart> withSchema)
             throws MalformedLine {
         byte[] text = withoutMark(line);

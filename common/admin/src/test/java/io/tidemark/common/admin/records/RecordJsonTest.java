@@ -23,7 +23,7 @@ class RecordJsonTest {
     private static final byte[] NO_TEXT = {(byte) 0xff, 0};
 
     private static ProducerRecord<byte[], byte[]> parse(String line) throws MalformedLine {
-        return RecordJsonParser.parse("t", line.getBytes(StandardCharsets.UTF_8));
+        return RecordJsonParser.parse("t", line.getBytes(StandardCharsets.UTF_8), Set.of());
     }
 
     private static String written(byte @Nullable [] key, byte[] value) {

@@ -44,9 +44,9 @@ class AvroPayloadTest {
     void payloadsAndJsonConvertBothWays(String type, String hex, String value) {
         ByteBuffer payload = ByteBuffer.wrap(HexFormat.of().parseHex("77" + hex)).position(1);
 
-        assertThat(avro(type).toJson(payload)).isEqualTo(quoted(value));
+        assertThat(avro(type).toJson(payload, Integer.MAX_VALUE)).isEqualTo(quoted(value));
         assertThat(payload.position()).isEqualTo(1);
-        assertThat(HexFormat.of().formatHex(avro(type).fromJson(quoted(value), null))).isEqualTo(hex);
+        assertThat(HexFormat.of().formatHex(avro(type).fromJson(quoted(value), null, Integer.MAX_VALUE))).isEqualTo(hex);
     }
 
     @ParameterizedTest
@@ -67,7 +67,7 @@ class AvroPayloadTest {
     void otherSpellingsAndDefaultsAreAccepted(String type, String typed, String shown) {
         ParsedSchema schema = avro(record("R", type));
 
-        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(quoted(typed), null))))
+        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(quoted(typed), null, Integer.MAX_VALUE)), Integer.MAX_VALUE))
                 .isEqualTo(quoted("{'a':" + shown + "}"));
     }
 
@@ -86,7 +86,7 @@ class AvroPayloadTest {
             {'type':'fixed','name':'F','size':200000000,'logicalType':'decimal','precision':4} | {'a':1} | too large
             """)
     void jsonThatDoesNotFitIsRefused(String type, String typed, String message) {
-        assertThatThrownBy(() -> avro(record("R", type)).fromJson(quoted(typed), null))
+        assertThatThrownBy(() -> avro(record("R", type)).fromJson(quoted(typed), null, Integer.MAX_VALUE))
                 .isInstanceOf(InvalidPayloadException.class).hasMessageContaining(message);
     }
 

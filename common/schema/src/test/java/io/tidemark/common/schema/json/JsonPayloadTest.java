@@ -41,7 +41,7 @@ class JsonPayloadTest {
     void validValuesStayExactAndOthersAreRefused(String text, String valid, String invalid, String message) {
         ParsedSchema schema = json(text);
 
-        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(quoted(valid), null))))
+        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(quoted(valid), null, Integer.MAX_VALUE)), Integer.MAX_VALUE))
                 .isEqualTo(quoted(valid));
         assertRefused(text, invalid, message);
     }
@@ -55,7 +55,7 @@ class JsonPayloadTest {
     @Test
     void aRefusalNamesNoOptionOfTheLibrary() {
         for (String value : List.of("NaN", "+1", "/* c */ 1"))
-            assertThatThrownBy(() -> json("{}").fromJson(value, null))
+            assertThatThrownBy(() -> json("{}").fromJson(value, null, Integer.MAX_VALUE))
                     .isInstanceOf(InvalidPayloadException.class).hasMessageNotContaining("Feature");
     }
 
@@ -77,7 +77,7 @@ class JsonPayloadTest {
         String recursive = "{'items':{'anyOf':[{'type':'null'},{'$ref':'#'}]}}";
         String deepest = "[".repeat(SchemaLimits.MAX_DEPTH) + "]".repeat(SchemaLimits.MAX_DEPTH);
 
-        assertThat(json(recursive).fromJson(deepest, null)).hasSize(deepest.length());
+        assertThat(json(recursive).fromJson(deepest, null, Integer.MAX_VALUE)).hasSize(deepest.length());
         assertRefused(recursive, "[" + deepest + "]", "depth");
         assertRefused("{'$ref':'#'}", "1", "leads to itself");
     }

@@ -58,11 +58,11 @@ class ProtobufPayloadTest {
         String json = """
                 {"order_id":"18446744073709551615","note":"<é>","codes":[1],"at":"2020-01-02T03:04:05Z",\
                 "prices":{"a":"-12.50"}}""";
-        ByteBuffer payload = ByteBuffer.wrap(schema.fromJson(json, null));
+        ByteBuffer payload = ByteBuffer.wrap(schema.fromJson(json, null, Integer.MAX_VALUE));
 
-        assertThat(schema.toJson(payload)).isEqualTo(json);
+        assertThat(schema.toJson(payload, Integer.MAX_VALUE)).isEqualTo(json);
         assertThat(payload.position()).isZero();
-        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson("{\"orderId\":9007199254740993}", null))))
+        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson("{\"orderId\":9007199254740993}", null, Integer.MAX_VALUE)), Integer.MAX_VALUE))
                 .contains("9007199254740993");
     }
 
@@ -70,16 +70,16 @@ class ProtobufPayloadTest {
     void numbersOfPythonAreAcceptedWhereTheyFit() {
         ProtobufSchema row = parse(
                 PROTO3 + "message M { int64 n = 1; map<string, double> d = 2; string s = 3; M m = 4; }");
-        assertThat(row.toJson(ByteBuffer.wrap(row.fromJson("{\"n\":3.0,\"d\":{\"k\":NaN}}", null))))
+        assertThat(row.toJson(ByteBuffer.wrap(row.fromJson("{\"n\":3.0,\"d\":{\"k\":NaN}}", null, Integer.MAX_VALUE)), Integer.MAX_VALUE))
                 .isEqualTo("{\"n\":\"3\",\"d\":{\"k\":\"NaN\"},\"s\":\"\"}");
-        assertThatThrownBy(() -> row.fromJson("{\"m\":{\"s\":NaN}}", null))
+        assertThatThrownBy(() -> row.fromJson("{\"m\":{\"s\":NaN}}", null, Integer.MAX_VALUE))
                 .hasMessageContaining("'s' has NaN");
     }
 
     @ParameterizedTest
     @CsvSource({"Order, 00", "Refund, 0202", "Order.Line, 040000"})
     void indexesSelectTheMessage(String name, String indexes) {
-        assertThat(schema.fromJson("{}", name)).asHexString().isEqualTo(indexes);
+        assertThat(schema.fromJson("{}", name, Integer.MAX_VALUE)).asHexString().isEqualTo(indexes);
         assertThat(schema.recordName(hex(indexes))).contains("shop." + name);
         assertThat(parse(serialized(schema)).recordName(hex(indexes))).contains("shop." + name);
     }
@@ -115,7 +115,7 @@ class ProtobufPayloadTest {
     void unknownFieldsPassButRequiredOnesMustBeSet() {
         ProtobufSchema old = parse("message M { optional group G = 1 { required int32 x = 1; } }");
 
-        assertThat(old.toJson(hex("000b08010c7801"))).isEqualTo("{\"g\":{\"x\":1}}");
+        assertThat(old.toJson(hex("000b08010c7801"), Integer.MAX_VALUE)).isEqualTo("{\"g\":{\"x\":1}}");
         assertThatThrownBy(() -> old.validate(hex("000b0c"))).hasMessageContaining("'M.G.x' is missing");
     }
 
@@ -135,7 +135,7 @@ class ProtobufPayloadTest {
     @ValueSource(strings = {"", "[]", "{} {}", "{\"other\":1}", "{\"order_id\":-1}", "{\"order_id\":1.5}",
         "{\"prices\":{\"a\":\"x\"}}"})
     void jsonThatDoesNotMatchIsRefused(String json) {
-        assertThatThrownBy(() -> schema.fromJson(json, null)).isInstanceOf(InvalidPayloadException.class);
+        assertThatThrownBy(() -> schema.fromJson(json, null, Integer.MAX_VALUE)).isInstanceOf(InvalidPayloadException.class);
     }
 
     private static ByteBuffer hex(String digits) {

@@ -22,6 +22,7 @@ import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.ReportedLogEnds;
 import io.tidemark.controller.decision.Sweep;
 import io.tidemark.controller.decision.partition.RegisterBrokerSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
@@ -30,6 +31,7 @@ import io.tidemark.sim.LevelCost;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -134,7 +136,7 @@ class ChangeDeletedTopicTest {
         assertThat(change(request().setUndeleteAs("orders").setValidateOnly(true))).isEmpty();
         assertThat(ChangeDeletedTopic
                 .decide(image, request().setUndeleteAs("orders").build(),
-                        context.with(BrokerReports.of(_ -> 0)))
+                        context.with(new BrokerReports(ReportedLogEnds.NONE, _ -> 0, Set.of())))
                 .response().getError()).contains("memory for 0 more");
         image = image.replay(Events.topic(new Uuid(9, 9), "orders"));
 

@@ -10,6 +10,7 @@ import io.tidemark.common.schema.SchemaSource;
 import io.tidemark.common.schema.SchemaType;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
+import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
@@ -45,7 +46,7 @@ public final class SchemaFuzzer implements FuzzTarget {
     }
 
     private static ParsedSchema parse(SchemaType type, String text) {
-        return SchemaParser.parse(SchemaSource.of(type, text));
+        return SchemaParser.parse(new SchemaSource(type, text, new LinkedHashMap<>()));
     }
 
     private static void checkStoredTexts(SchemaType type, ParsedSchema schema) {

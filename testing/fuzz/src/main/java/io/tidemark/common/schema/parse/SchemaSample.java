@@ -7,6 +7,7 @@ import static io.tidemark.common.schema.SchemaType.PROTOBUF;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaSource;
 import io.tidemark.common.schema.SchemaType;
+import java.util.LinkedHashMap;
 import java.util.List;
 
 /** A small schema, and one of its values as JSON. Together the samples use most of each language. */
@@ -83,6 +84,6 @@ record SchemaSample(SchemaType type, String text, String value) {
     }
 
     ParsedSchema parse() {
-        return SchemaParser.parse(SchemaSource.of(type, text));
+        return SchemaParser.parse(new SchemaSource(type, text, new LinkedHashMap<>()));
     }
 }

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -103,12 +102,12 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     void load() {
         if (isEnded)
             return;
-        long sinceMs = nowMs();
+        long sinceMs = clock.monotonicMs();
         Partition partition = shard.replica();
         CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, partition.shard(), io,
                 memory::count,
                 loaded -> {
-                    LOG.debug("Loaded the coordinator of {} in {} ms", id, nowMs() - sinceMs);
+                    LOG.debug("Loaded the coordinator of {} in {} ms", id, clock.monotonicMs() - sinceMs);
                     serve(loaded);
                 }, why -> {
                     LOG.error("Failed to load the coordinator of {}: {}", id, why);
@@ -279,7 +278,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
 
         @Override
         public long nowMs() {
-            return Coordinator.this.nowMs();
+            return clock.monotonicMs();
         }
 
         @Override
@@ -378,9 +377,5 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         Shard.Timer running = timers.remove(name);
         if (running != null)
             running.cancel();
-    }
-
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 }

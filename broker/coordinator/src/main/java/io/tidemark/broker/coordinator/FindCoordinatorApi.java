@@ -135,7 +135,7 @@ public final class FindCoordinatorApi
         }
     }
 
-    private static Coordinator notFound(String key, Errors error, String why) {
+    static Coordinator notFound(String key, Errors error, String why) {
         return new Coordinator().setKey(key).setNodeId(NO_NODE).setPort(NO_NODE).setErrorCode(error.code())
                 .setErrorMessage(why);
     }

@@ -19,8 +19,6 @@ final class FindCoordinatorRule
         implements
             AccessRule<FindCoordinatorRequestData, FindCoordinatorResponseData> {
     private static final short FIRST_WITH_KEYS = 4;
-    private static final int NO_NODE = -1;
-
     @Override
     public AccessDecision<FindCoordinatorRequestData, FindCoordinatorResponseData> admit(
             ApiRequest<FindCoordinatorRequestData> request, ClientAccess access) {
@@ -34,9 +32,7 @@ final class FindCoordinatorRule
             if (access.may(needed.operation(), needed.type(), needed.name()))
                 permitted.add(each);
             else
-                refused.add(new Coordinator().setKey(each).setNodeId(NO_NODE).setPort(NO_NODE)
-                        .setErrorCode(needed.error().code())
-                        .setErrorMessage(needed.missingFor(access.principal())));
+                refused.add(FindCoordinatorApi.notFound(each, needed.error(), needed.missingFor(access.principal())));
         }
         if (refused.isEmpty())
             return new AccessDecision.Granted<>();

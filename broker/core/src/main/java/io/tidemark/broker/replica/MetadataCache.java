@@ -275,20 +275,14 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public boolean isEligible(TopicIdPartition partition, int brokerId) {
-        TopicImage topic = image.topics().topic(partition.topicId());
-        if (topic == null || partition.partition() >= topic.partitions().size())
-            return false;
-        PartitionImage known = topic.partitions().get(partition.partition());
-        return known.isr().contains(brokerId) || known.eligibleLeaderReplicas().contains(brokerId);
+        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
+        return known != null && (known.isr().contains(brokerId) || known.eligibleLeaderReplicas().contains(brokerId));
     }
 
     @Override
     public boolean isEligibleIn(TopicIdPartition partition, int partitionEpoch, int brokerId) {
-        TopicImage topic = image.topics().topic(partition.topicId());
-        if (topic == null || partition.partition() >= topic.partitions().size())
-            return false;
-        PartitionImage known = topic.partitions().get(partition.partition());
-        return known.partitionEpoch() == partitionEpoch && known.eligibleLeaderReplicas().contains(brokerId);
+        PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
+        return known != null && known.partitionEpoch() == partitionEpoch && known.eligibleLeaderReplicas().contains(brokerId);
     }
 
     @Override

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -75,19 +74,15 @@ public final class ScrubCommand extends ConnectingCommand {
                         .addAllTopics(topics))
                 .build();
         Clock clock = SystemClock.INSTANCE;
-        ClusterScrub scrub = new ClusterScrub(nodes.stream().map(Node::id).toList(), nowMs(clock));
-        while (!scrub.isSettled(nowMs(clock))) {
+        ClusterScrub scrub = new ClusterScrub(nodes.stream().map(Node::id).toList(), clock.monotonicMs());
+        while (!scrub.isSettled(clock.monotonicMs())) {
             List<Integer> toAsk = scrub.toAsk();
             client.nodeStatusClient()
                     .ask(nodes.stream().filter(each -> toAsk.contains(each.id())).toList(), request, TIMEOUT)
-                    .forEach((node, result) -> scrub.update(node.id(), result, nowMs(clock)));
+                    .forEach((node, result) -> scrub.update(node.id(), result, clock.monotonicMs()));
             progress.update(scrub.progress());
             PollingPause.ofMillis(INTERVAL_MS);
         }
         return scrub;
-    }
-
-    private static long nowMs(Clock clock) {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 }

@@ -126,8 +126,8 @@ public final class DynamicBrokerConfig {
     public <T> Optional<T> dynamicValue(ConfigKey<T> key) {
         if (key.scope() == Scope.FILE || key.scope() == Scope.LISTENER)
             return Optional.empty();
-        Optional<T> own = ReplicationKeys.isClusterWide(key.name()) ? Optional.empty() : read(key, broker);
-        return own.isPresent() ? own : read(key, cluster);
+        Optional<T> own = ReplicationKeys.isClusterWide(key.name()) ? Optional.empty() : key.valueIn(broker::get);
+        return own.isPresent() ? own : key.valueIn(cluster::get);
     }
 
     /** The current value that is set for one listener; empty where none is. */
@@ -144,12 +144,6 @@ public final class DynamicBrokerConfig {
     /** The node's file, for what cannot be changed at run time. */
     public NodeConfig file() {
         return node;
-    }
-
-    private static <T> Optional<T> read(ConfigKey<T> key, Map<String, String> texts) {
-        String text = texts.get(key.name());
-        return text != null && key.parse(text) instanceof Parsed.Good<T>(T value) ? Optional.of(value)
-                : Optional.empty();
     }
 
     /** Whether the dynamic values are the same as in another config of the same node. */

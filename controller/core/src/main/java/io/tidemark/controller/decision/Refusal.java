@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision;
 
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -12,5 +13,10 @@ public record Refusal(Errors error, String why) {
     public Refusal {
         if (error == Errors.NONE)
             throw new IllegalArgumentException("a refusal has an error: " + why);
+    }
+
+    /** Returns a refusal as the result of a check. */
+    public static Optional<Refusal> refused(Errors error, String why) {
+        return Optional.of(new Refusal(error, why));
     }
 }

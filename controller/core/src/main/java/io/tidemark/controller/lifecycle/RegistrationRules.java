@@ -1,5 +1,7 @@
 package io.tidemark.controller.lifecycle;
 
+import static io.tidemark.controller.decision.Refusal.refused;
+
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
@@ -165,9 +167,5 @@ final class RegistrationRules {
 
     private static Optional<Refusal> invalid(String why) {
         return refused(Errors.INVALID_REGISTRATION, why);
-    }
-
-    private static Optional<Refusal> refused(Errors error, String why) {
-        return Optional.of(new Refusal(error, why));
     }
 }

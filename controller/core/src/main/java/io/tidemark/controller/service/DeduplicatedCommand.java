@@ -42,9 +42,7 @@ record DeduplicatedCommand(ForwardRequest request, ControllerCommand<ForwardResp
         Optional<ByteString> response = receipt.filter(RequestReceipt::hasResponse)
                 .flatMap(found -> ResponseSecrets.restore(request, found.getResponse(), context.config()));
         if (response.isPresent())
-            return ControllerResult.withoutRecords(
-                    ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.get())
-                            .build());
+            return ControllerResult.withoutRecords(ForwardService.answered(response.get()));
         boolean mayBeApplied = receipt.isPresent()
                 || (isRepeat() && !controller.hasAllReceiptsFrom(request.getFirstAttemptOffset()));
         if (mayBeApplied && RepeatPolicy.of(request) == RepeatPolicy.BY_RECEIPT)

@@ -1,5 +1,6 @@
 package io.tidemark.controller.service;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.status.NodeStatusApi;
@@ -136,7 +137,7 @@ public final class ForwardService {
         ControllerCommand<ForwardResponse> command = DeduplicatedCommand.of(request,
                 new ForwardedMirrorChange(request.getBody()), controller);
         Consumer<Outcome<ForwardResponse>> done = outcome -> reply.accept(withEndOffset(completed(outcome,
-                (error, why) -> ForwardedMirrorChange.answered(ChangeMirror.refused(error, why)))));
+                (error, why) -> answered(ChangeMirror.refused(error, why).toByteString()))));
         submitWithPolicies(command, done);
     }
 
@@ -222,8 +223,11 @@ public final class ForwardService {
     }
 
     private static ForwardResponse answered(ForwardedRequest request, ApiMessage response) {
-        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED)
-                .setBody(request.serialize(response)).build();
+        return answered(request.serialize(response));
+    }
+
+    static ForwardResponse answered(ByteString body) {
+        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(body).build();
     }
 
     private static ForwardResponse unreadable(String complaint) {

@@ -5,9 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TextFormat;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.DeletedTopicsRequest;
-import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.controller.active.ControllerCommand;
-import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
@@ -33,7 +31,7 @@ record ForwardedDeletedTopicChange(ByteString body) implements ControllerCommand
                 LOG.debug("Decided on a deleted topic with {} records: request [{}], response [{}]",
                         result.records().size(), TEXT.printToString(request),
                         TEXT.printToString(result.response()));
-            return new ControllerResult<>(result.records(), answered(result.response()));
+            return new ControllerResult<>(result.records(), ForwardService.answered(result.response().toByteString()));
         } catch (InvalidProtocolBufferException e) {
             return ControllerResult
                     .withoutRecords(refused("Failed to parse " + this + ": " + e.getMessage()));
@@ -41,12 +39,7 @@ record ForwardedDeletedTopicChange(ByteString body) implements ControllerCommand
     }
 
     static ForwardResponse refused(String why) {
-        return answered(ChangeDeletedTopic.refused(why).response());
-    }
-
-    private static ForwardResponse answered(DeletedTopicsResponse response) {
-        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.toByteString())
-                .build();
+        return ForwardService.answered(ChangeDeletedTopic.refused(why).response().toByteString());
     }
 
     @Override

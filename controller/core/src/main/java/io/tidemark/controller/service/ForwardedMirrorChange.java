@@ -6,7 +6,6 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.controller.active.ControllerCommand;
-import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
@@ -22,12 +21,7 @@ record ForwardedMirrorChange(ByteString body) implements ControllerCommand<Forwa
     @Override
     public ControllerResult<ForwardResponse> decide(ClusterImage image, DecisionContext context) {
         ControllerResult<MirrorResponse> result = change(image, context);
-        return new ControllerResult<>(result.records(), answered(result.response()));
-    }
-
-    static ForwardResponse answered(MirrorResponse response) {
-        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(response.toByteString())
-                .build();
+        return new ControllerResult<>(result.records(), ForwardService.answered(result.response().toByteString()));
     }
 
     private ControllerResult<MirrorResponse> change(ClusterImage image, DecisionContext context) {

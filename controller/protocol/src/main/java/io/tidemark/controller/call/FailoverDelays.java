@@ -2,16 +2,13 @@ package io.tidemark.controller.call;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.ConfigImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -27,7 +24,7 @@ public record FailoverDelays(ClusterImage image, int fileDelayMs) {
     }
 
     public int ofTopic(String topic) {
-        return valueIn(image.configs().of(ConfigResource.topic(topic)), OF_TOPIC).orElseGet(this::ofCluster);
+        return OF_TOPIC.valueIn(image.configs().of(ConfigResource.topic(topic))::value).orElseGet(this::ofCluster);
     }
 
     /** Returns every delay that a topic may have, and 0. It reads the configs of all topics. */
@@ -35,18 +32,12 @@ public record FailoverDelays(ClusterImage image, int fileDelayMs) {
         NavigableSet<Integer> delays = new TreeSet<>(List.of(0, ofCluster()));
         image.configs().byResource().forEach((resource, config) -> {
             if (resource.type() == ConfigResourceType.TOPIC)
-                valueIn(config, OF_TOPIC).ifPresent(delays::add);
+                OF_TOPIC.valueIn(config::value).ifPresent(delays::add);
         });
         return delays;
     }
 
     private int ofCluster() {
-        return valueIn(image.configs().of(ConfigResource.CLUSTER_DEFAULT), OF_BROKERS).orElse(fileDelayMs);
-    }
-
-    private static Optional<Integer> valueIn(ConfigImage config, ConfigKey<Integer> key) {
-        String text = config.value(key.name());
-        return text != null && key.parse(text) instanceof Parsed.Good<Integer>(Integer ms) ? Optional.of(ms)
-                : Optional.empty();
+        return OF_BROKERS.valueIn(image.configs().of(ConfigResource.CLUSTER_DEFAULT)::value).orElse(fileDelayMs);
     }
 }

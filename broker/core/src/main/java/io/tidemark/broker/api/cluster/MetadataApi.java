@@ -218,7 +218,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
         /** Adds the requested topics. If any topic has an id, those without an id are ignored. */
         void addAll() {
             List<MetadataRequestTopic> topics = request.body().topics();
-            boolean byId = topics.stream().anyMatch(NamedTopics::hasId);
+            boolean byId = topics.stream().anyMatch(MetadataRule::hasId);
             boolean tooEarly = request.version() < FIRST_BY_ID
                     && (byId || topics.stream().anyMatch(each -> each.name() == null));
             Set<Object> seen = new HashSet<>();
@@ -226,15 +226,11 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
                 if (tooEarly)
                     add(String.valueOf(Objects.requireNonNullElse(topic.name(), "")), topic.topicId(),
                             Errors.INVALID_REQUEST);
-                else if (byId == hasId(topic)
+                else if (byId == MetadataRule.hasId(topic)
                         && seen.add(byId ? topic.topicId() : String.valueOf(topic.name())))
                     addRequested(topic, byId);
             }
             toCreate.forEach(each -> creator.createMissing(each, request));
-        }
-
-        private static boolean hasId(MetadataRequestTopic topic) {
-            return !topic.topicId().equals(Uuid.ZERO_UUID);
         }
 
         private void addRequested(MetadataRequestTopic requested, boolean byId) {

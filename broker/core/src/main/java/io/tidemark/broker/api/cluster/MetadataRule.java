@@ -81,7 +81,7 @@ final class MetadataRule implements AccessRule<MetadataRequestData, MetadataResp
                         response -> with(refused, response, permitted.isEmpty()));
     }
 
-    private static boolean hasId(MetadataRequestTopic topic) {
+    static boolean hasId(MetadataRequestTopic topic) {
         return !topic.topicId().equals(Uuid.ZERO_UUID);
     }
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -68,7 +67,7 @@ final class ApplicationTopics {
         // A restore needs a right to the cluster, which only the rule of CreateTopics checks.
         if (topics.stream().anyMatch(each -> each.configs().containsKey(RestoredTopic.CONFIG)))
             return "An internal topic cannot have the config " + RestoredTopic.CONFIG + ".";
-        long nowMs = nowMs();
+        long nowMs = clock.monotonicMs();
         forgetExpired(topics, nowMs);
         List<InternalTopic> due = topics.stream().filter(each -> begin(each.name(), nowMs)).toList();
         if (!due.isEmpty())
@@ -88,10 +87,6 @@ final class ApplicationTopics {
         }
     }
 
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
-    }
-
     private boolean begin(String name, long nowMs) {
         return attempts.size() < MAX_TOPICS
                 && attempts.putIfAbsent(name, new Attempt(nowMs + TopicCreator.TIMEOUT_MS, null)) == null;
@@ -109,6 +104,6 @@ final class ApplicationTopics {
             return;
         }
         LOG.warn("{}", result.problem());
-        attempts.put(result.topic(), new Attempt(nowMs() + PAUSE_MS, result.problem()));
+        attempts.put(result.topic(), new Attempt(clock.monotonicMs() + PAUSE_MS, result.problem()));
     }
 }

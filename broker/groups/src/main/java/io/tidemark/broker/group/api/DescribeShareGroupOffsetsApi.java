@@ -99,7 +99,7 @@ final class DescribeShareGroupOffsetsApi
         }).run();
     }
 
-    private static DescribeShareGroupOffsetsResponseGroup refusal(DescribeShareGroupOffsetsRequestGroup group,
+    static DescribeShareGroupOffsetsResponseGroup refusal(DescribeShareGroupOffsetsRequestGroup group,
             Errors error) {
         return new DescribeShareGroupOffsetsResponseGroup().setGroupId(group.groupId())
                 .setErrorCode(error.code()).setErrorMessage(error.message());

@@ -40,9 +40,7 @@ final class DescribeShareGroupOffsetsRule
                         : withPermittedTopics(each, access,
                                 refusedTopics.computeIfAbsent(each.groupId(), _ -> new ArrayList<>())));
             else
-                refused.add(new DescribeShareGroupOffsetsResponseGroup().setGroupId(each.groupId())
-                        .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code())
-                        .setErrorMessage(Errors.GROUP_AUTHORIZATION_FAILED.message()));
+                refused.add(DescribeShareGroupOffsetsApi.refusal(each, Errors.GROUP_AUTHORIZATION_FAILED));
         }
         return permitted.isEmpty()
                 ? new AccessDecision.Refused<>(new DescribeShareGroupOffsetsResponseData().setGroups(refused))

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -60,14 +59,14 @@ public final class RemotePartitions {
 
     private void want(Map<TopicIdPartition, NavigableSet<Long>> committed) {
         wanted = committed;
-        wantedAtMs = nowMs();
+        wantedAtMs = clock.monotonicMs();
         if (!isRunning && !committed.isEmpty())
             ask();
     }
 
     /** Asks all leaders at once, each for its partitions. */
     private void ask() {
-        isRunning = !wanted.isEmpty() && nowMs() - wantedAtMs < IDLE_MS;
+        isRunning = !wanted.isEmpty() && clock.monotonicMs() - wantedAtMs < IDLE_MS;
         if (!isRunning) {
             newest = Map.of();
             return;
@@ -83,10 +82,6 @@ public final class RemotePartitions {
         Map<TopicIdPartition, PartitionEnds> known = new HashMap<>(newest);
         known.keySet().retainAll(partitions);
         return known;
-    }
-
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 
     @Override

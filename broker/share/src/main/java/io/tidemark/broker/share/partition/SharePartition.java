@@ -18,7 +18,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +51,7 @@ final class SharePartition {
             DeadLetters deadLetters, ShareGroupRules rules, MemoryBudget budget) {
         /** Returns the monotonic time. */
         long nowMs() {
-            return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+            return clock.monotonicMs();
         }
     }
 

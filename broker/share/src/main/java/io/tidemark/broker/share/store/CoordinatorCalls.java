@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -76,7 +75,7 @@ final class CoordinatorCalls<T> {
             return;
         }
         pending++;
-        enqueue(new Call<>(request, request.partition().coordinatorKey(), callback, nowMs()));
+        enqueue(new Call<>(request, request.partition().coordinatorKey(), callback, clock.monotonicMs()));
     }
 
     private void enqueue(Call<T> call) {
@@ -163,7 +162,7 @@ final class CoordinatorCalls<T> {
 
     /** Repeats a call together with others, unless it has been repeated for long. */
     private void repeat(Call<T> call, T result) {
-        if (nowMs() - call.sinceMs() >= MAX_RETRY_MS) {
+        if (clock.monotonicMs() - call.sinceMs() >= MAX_RETRY_MS) {
             complete(call, result);
             return;
         }
@@ -174,10 +173,6 @@ final class CoordinatorCalls<T> {
                 now.forEach(this::enqueue);
             });
         repeated.add(call);
-    }
-
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 
     @Override

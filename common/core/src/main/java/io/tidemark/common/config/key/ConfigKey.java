@@ -3,6 +3,8 @@ package io.tidemark.common.config.key;
 import io.tidemark.common.text.Blanks;
 import io.tidemark.common.text.Printable;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a configuration key: name, type, default, valid values and documentation. Immutable; there is
@@ -130,6 +132,13 @@ public final class ConfigKey<T> {
             case ACCEPTED -> doc + " Read and checked, without effect yet.";
             case NO_EFFECT -> doc + " Read and checked, without effect.";
         };
+    }
+
+    /** Returns this key's value among texts by name; empty if there is none, or one that this node cannot parse. */
+    public Optional<T> valueIn(Function<String, @Nullable String> texts) {
+        String text = texts.apply(name);
+        return text != null && parse(text) instanceof Parsed.Good<T>(T value) ? Optional.of(value)
+                : Optional.empty();
     }
 
     /** Parses a value; leading and trailing blanks are ignored. */

@@ -1,5 +1,7 @@
 package io.tidemark.controller.decision.access;
 
+import static io.tidemark.controller.decision.Refusal.refused;
+
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ScramKey;
@@ -149,9 +151,5 @@ public final class AlterUserScramCredentials
             case UNKNOWN ->
                 io.tidemark.common.metadata.record.ScramMechanism.SCRAM_MECHANISM_UNSPECIFIED;
         };
-    }
-
-    private static Optional<Refusal> refused(Errors error, String why) {
-        return Optional.of(new Refusal(error, why));
     }
 }

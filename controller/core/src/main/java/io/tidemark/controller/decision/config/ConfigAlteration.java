@@ -1,5 +1,7 @@
 package io.tidemark.controller.decision.config;
 
+import static io.tidemark.controller.decision.Refusal.refused;
+
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -214,9 +216,5 @@ final class ConfigAlteration {
         if (resource.type() != ConfigResourceType.TOPIC)
             topicConfigs = new TopicConfigs(image, context);
         return Optional.empty();
-    }
-
-    private static Optional<Refusal> refused(Errors error, String why) {
-        return Optional.of(new Refusal(error, why));
     }
 }

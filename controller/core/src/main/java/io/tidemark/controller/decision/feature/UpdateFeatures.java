@@ -1,5 +1,7 @@
 package io.tidemark.controller.decision.feature;
 
+import static io.tidemark.controller.decision.Refusal.refused;
+
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
@@ -124,9 +126,5 @@ public final class UpdateFeatures implements Decision<UpdateFeaturesRequestData,
         return refused(Errors.INVALID_UPDATE_VERSION,
                 "Feature " + name + " cannot be updated to level " + level
                         + ", since " + since + ". Nothing was changed.");
-    }
-
-    private static Optional<Refusal> refused(Errors error, String why) {
-        return Optional.of(new Refusal(error, why));
     }
 }

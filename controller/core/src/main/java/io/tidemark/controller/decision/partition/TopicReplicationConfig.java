@@ -2,8 +2,6 @@ package io.tidemark.controller.decision.partition;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
-import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -34,8 +32,8 @@ final class TopicReplicationConfig {
     /** Returns the configuration of a topic without values of its own. */
     static TopicReplicationConfig ofCluster(ClusterImage image, NodeConfig node) {
         ConfigImage all = image.configs().of(ConfigResource.CLUSTER_DEFAULT);
-        Optional<Integer> minInsync = value(all, ReplicationKeys.MIN_INSYNC_REPLICAS).flatMap(set -> set);
-        boolean unclean = value(all, ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE)
+        Optional<Integer> minInsync = ReplicationKeys.MIN_INSYNC_REPLICAS.valueIn(all::value).flatMap(set -> set);
+        boolean unclean = ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE.valueIn(all::value)
                 .orElseGet(() -> node.get(ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE));
         return new TopicReplicationConfig(minInsync, unclean);
     }
@@ -44,16 +42,9 @@ final class TopicReplicationConfig {
     TopicReplicationConfig with(ConfigImage own) {
         if (own.isEmpty())
             return this;
-        Optional<Integer> ownMinInsync = value(own, TopicKeys.MIN_INSYNC_REPLICAS).flatMap(set -> set);
+        Optional<Integer> ownMinInsync = TopicKeys.MIN_INSYNC_REPLICAS.valueIn(own::value).flatMap(set -> set);
         return new TopicReplicationConfig(ownMinInsync.or(() -> minInsync),
-                value(own, TopicKeys.UNCLEAN_LEADER_ELECTION_ENABLE).orElse(unclean));
-    }
-
-    /** A value that this node cannot parse is ignored. */
-    private static <T> Optional<T> value(ConfigImage config, ConfigKey<T> key) {
-        String text = config.value(key.name());
-        return text != null && key.parse(text) instanceof Parsed.Good<T>(T value) ? Optional.of(value)
-                : Optional.empty();
+                TopicKeys.UNCLEAN_LEADER_ELECTION_ENABLE.valueIn(own::value).orElse(unclean));
     }
 
     /** Returns how many of that many replicas must be in sync: at least one, and never more than there are. */

@@ -1,5 +1,7 @@
 package io.tidemark.controller.decision.topic;
 
+import static io.tidemark.controller.decision.Refusal.refused;
+
 import io.tidemark.common.id.Era;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
@@ -165,9 +167,5 @@ public final class CreatePartitions
             replicas.add(ManualAssignment.replicas(each.brokerIds()));
         }
         return new NewPartitions.Placed(replicas);
-    }
-
-    private static Optional<Refusal> refused(Errors error, String why) {
-        return Optional.of(new Refusal(error, why));
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.controller.decision.topic;
 
+import static io.tidemark.controller.decision.Refusal.refused;
+
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -151,9 +153,5 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
                 .setErrorMessage(refusal.map(Refusal::why).orElse(null));
         return refusal.isPresent() || topic == null ? result
                 : result.setName(topic.name()).setTopicId(topic.id());
-    }
-
-    private static Optional<Refusal> refused(Errors error, String why) {
-        return Optional.of(new Refusal(error, why));
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.controller.decision.topic;
 
+import static io.tidemark.controller.decision.Refusal.refused;
+
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RestoredTopic;
@@ -296,9 +298,5 @@ final class TopicCreation {
 
     private static NewPartitions notPlaced(Errors error, String why) {
         return new NewPartitions.Refused(new Refusal(error, why));
-    }
-
-    private static Optional<Refusal> refused(Errors error, String why) {
-        return Optional.of(new Refusal(error, why));
     }
 }

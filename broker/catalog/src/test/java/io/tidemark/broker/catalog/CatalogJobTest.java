@@ -126,7 +126,8 @@ class CatalogJobTest {
 
         void commit(String topic, long offset) {
             groups = new GroupLogFormat().replay(groups, new GroupRecord.OffsetCommitted("billing",
-                    new TopicPartition(topic, 0), new CommittedOffset(offset, 0, "", 0, -1, Uuid.ZERO_UUID, CommittedOffset.NOT_ON_COPY)));
+                    new TopicPartition(topic, 0),
+                    new CommittedOffset(offset, 0, "", 0, -1, Uuid.ZERO_UUID, CommittedOffset.NOT_ON_COPY)));
         }
     }
 

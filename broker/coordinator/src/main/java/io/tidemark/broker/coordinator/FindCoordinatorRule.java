@@ -32,7 +32,8 @@ final class FindCoordinatorRule
             if (access.may(needed.operation(), needed.type(), needed.name()))
                 permitted.add(each);
             else
-                refused.add(FindCoordinatorApi.notFound(each, needed.error(), needed.missingFor(access.principal())));
+                refused.add(FindCoordinatorApi.notFound(each, needed.error(),
+                        needed.missingFor(access.principal())));
         }
         if (refused.isEmpty())
             return new AccessDecision.Granted<>();

@@ -160,8 +160,11 @@ final class CoordinatorFixture {
     }
 
     private void fetchNothingMore() {
-        partition.fetch(new PartitionFetch(new FetchReader.Follower(OTHER, 20, 0, FetchReader.Follower.ALL_VERIFIED),
-                partition.log().logEndOffset(), epochs, PartitionFetch.NO_EPOCH, 1_000), true).release();
+        partition
+                .fetch(new PartitionFetch(
+                        new FetchReader.Follower(OTHER, 20, 0, FetchReader.Follower.ALL_VERIFIED),
+                        partition.log().logEndOffset(), epochs, PartitionFetch.NO_EPOCH, 1_000), true)
+                .release();
     }
 
     /** Begins another epoch with this broker as the leader, in which broker 2 has caught up before any other event. */

@@ -276,13 +276,15 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     @Override
     public boolean isEligible(TopicIdPartition partition, int brokerId) {
         PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
-        return known != null && (known.isr().contains(brokerId) || known.eligibleLeaderReplicas().contains(brokerId));
+        return known != null
+                && (known.isr().contains(brokerId) || known.eligibleLeaderReplicas().contains(brokerId));
     }
 
     @Override
     public boolean isEligibleIn(TopicIdPartition partition, int partitionEpoch, int brokerId) {
         PartitionImage known = image.topics().partition(partition.topicId(), partition.partition());
-        return known != null && known.partitionEpoch() == partitionEpoch && known.eligibleLeaderReplicas().contains(brokerId);
+        return known != null && known.partitionEpoch() == partitionEpoch
+                && known.eligibleLeaderReplicas().contains(brokerId);
     }
 
     @Override

@@ -137,7 +137,8 @@ public final class TestBroker implements AutoCloseable {
     public final MetadataCache images;
     public final ReplicaHost host;
     public final LogStore store;
-    public final RequestQuotas quotas = new RequestQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE, null);
+    public final RequestQuotas quotas = new RequestQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE,
+            null);
 
     /** Whether clients have ClusterAction, as far as quotas and the limits on connections are concerned. */
     public volatile boolean areClientsBrokers = true;

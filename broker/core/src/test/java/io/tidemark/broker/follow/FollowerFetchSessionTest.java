@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class FollowerFetchSessionTest {
     private static final PartitionKey ONE = new PartitionKey(new Uuid(1, 1), 0);
     private static final PartitionKey TWO = new PartitionKey(new Uuid(1, 2), 0);
-    private static final FetchPosition START = new FetchPosition(2, 1, 0, -1, 0, FetchReader.Follower.ALL_VERIFIED);
+    private static final FetchPosition START = new FetchPosition(2, 1, 0, -1, 0,
+            FetchReader.Follower.ALL_VERIFIED);
 
     private final FollowerFetchSession session = new FollowerFetchSession();
 

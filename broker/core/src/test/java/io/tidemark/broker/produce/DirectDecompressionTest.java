@@ -70,7 +70,7 @@ class DirectDecompressionTest {
 
     private static LogConfig config(int maxRecordBytes) {
         return LogConfig.DEFAULT.with(new Acceptance(4 << 20, false, Long.MAX_VALUE, 1_000,
-                new RecordRules(false, maxRecordBytes, null, null)));
+                new RecordRules(false, maxRecordBytes, null, null), false));
     }
 
     /** @param alphabet the number of different bytes in the values; with 256 they cannot be compressed */

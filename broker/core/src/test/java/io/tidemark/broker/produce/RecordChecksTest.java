@@ -41,7 +41,7 @@ class RecordChecksTest {
     }
 
     private static LogConfig config(boolean logAppendTime, long beforeMs, long afterMs, RecordRules rules) {
-        return LogConfig.DEFAULT.with(new Acceptance(1 << 20, logAppendTime, beforeMs, afterMs, rules));
+        return LogConfig.DEFAULT.with(new Acceptance(1 << 20, logAppendTime, beforeMs, afterMs, rules, false));
     }
 
     private static RecordRules keys() {
@@ -231,7 +231,8 @@ class RecordChecksTest {
         assertThat(bad(RecordChecks.check(bomb, config(keys()), NOW)).error())
                 .isEqualTo(Errors.MESSAGE_TOO_LARGE);
         ByteBuffer record = batch(Compression.gzip().build(), record(NOW, "k", "v".repeat(1_000)));
-        assertThat(bad(RecordChecks.check(record, config(new RecordRules(false, 1_000, null, null)), NOW)).error())
+        assertThat(bad(RecordChecks.check(record, config(new RecordRules(false, 1_000, null, null)), NOW))
+                .error())
                 .isEqualTo(Errors.MESSAGE_TOO_LARGE);
     }
 
@@ -341,7 +342,7 @@ class RecordChecksTest {
         ByteBuffer much = batch(zstd, zeros, new SimpleRecord(NOW, null, noise));
         assertThat(RecordChecks.check(much, large, NOW)).isEqualTo(new Valid(much));
         LogConfig unpacked = large.with(new Acceptance(8 << 20, false, Long.MAX_VALUE, 1_000,
-                new RecordRules(false, Integer.MAX_VALUE, Compression.NONE, null)));
+                new RecordRules(false, Integer.MAX_VALUE, Compression.NONE, null), false));
         assertThat(bad(RecordChecks.check(much, unpacked, NOW)).error()).isEqualTo(Errors.MESSAGE_TOO_LARGE);
     }
 

@@ -12,8 +12,6 @@ import java.util.Optional;
 /** The plug-ins that a broker's requests pass. */
 record BrokerPlugins(Optional<AuthorizerPlugin> authorizer,
         Optional<QuotaPlugin> quotas) implements BrokerService {
-    static final BrokerPlugins NONE = new BrokerPlugins(Optional.empty(), Optional.empty());
-
     /** Starts those that the file names, and waits until they are ready. */
     static BrokerPlugins start(NodeConfig config, NodeEnvironment environment, String clusterId,
             MetadataCache images) throws IOException {

@@ -114,7 +114,8 @@ final class ObstructedBroker implements AutoCloseable {
                         images,
                         new ForwardingToController(shards.shard(0), (_, _, done) -> done.accept(failure())),
                         tls, security.authentication(),
-                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), budgets, BrokerPlugins.NONE,
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), budgets,
+                        new BrokerPlugins(Optional.empty(), Optional.empty()),
                         Optional::empty),
                 (_, _, _) -> {}, network, () -> false, new BrokerService() {});
         router = services.router();

@@ -54,7 +54,7 @@ final class UnstartedServices {
                         }, BrokerTls.load(config, null),
                         security.authentication(),
                         LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), MemoryBudgets.unlimited(),
-                        BrokerPlugins.NONE, Optional::empty),
+                        new BrokerPlugins(Optional.empty(), Optional.empty()), Optional::empty),
                 (_, _, _) -> {},
                 new ClientNetwork(config, new ConnectionHosts(shards), environment.clock(), security,
                         MemoryBudgets.unlimited().of(StateKind.CONNECTIONS)),

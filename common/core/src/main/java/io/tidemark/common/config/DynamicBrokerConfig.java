@@ -126,7 +126,8 @@ public final class DynamicBrokerConfig {
     public <T> Optional<T> dynamicValue(ConfigKey<T> key) {
         if (key.scope() == Scope.FILE || key.scope() == Scope.LISTENER)
             return Optional.empty();
-        Optional<T> own = ReplicationKeys.isClusterWide(key.name()) ? Optional.empty() : key.valueIn(broker::get);
+        Optional<T> own = ReplicationKeys.isClusterWide(key.name()) ? Optional.empty()
+                : key.valueIn(broker::get);
         return own.isPresent() ? own : key.valueIn(cluster::get);
     }
 

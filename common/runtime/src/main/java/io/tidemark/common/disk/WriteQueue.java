@@ -1,8 +1,8 @@
 package io.tidemark.common.disk;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.IoAction;
+import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -31,7 +31,8 @@ record ForwardedDeletedTopicChange(ByteString body) implements ControllerCommand
                 LOG.debug("Decided on a deleted topic with {} records: request [{}], response [{}]",
                         result.records().size(), TEXT.printToString(request),
                         TEXT.printToString(result.response()));
-            return new ControllerResult<>(result.records(), ForwardService.answered(result.response().toByteString()));
+            return new ControllerResult<>(result.records(),
+                    ForwardService.answered(result.response().toByteString()));
         } catch (InvalidProtocolBufferException e) {
             return ControllerResult
                     .withoutRecords(refused("Failed to parse " + this + ": " + e.getMessage()));

@@ -21,7 +21,8 @@ record ForwardedMirrorChange(ByteString body) implements ControllerCommand<Forwa
     @Override
     public ControllerResult<ForwardResponse> decide(ClusterImage image, DecisionContext context) {
         ControllerResult<MirrorResponse> result = change(image, context);
-        return new ControllerResult<>(result.records(), ForwardService.answered(result.response().toByteString()));
+        return new ControllerResult<>(result.records(),
+                ForwardService.answered(result.response().toByteString()));
     }
 
     private ControllerResult<MirrorResponse> change(ClusterImage image, DecisionContext context) {

@@ -220,8 +220,7 @@ class ReplicaRoomTest {
     private <Q extends ApiMessage, R extends ApiMessage> R decide(Decision<Q, R> decision, Q request) {
         ControllerResult<R> result = decision.decide(image, request,
                 ClusterImages.context(image.endOffset(), Set.of())
-                        .with(BrokerReports
-                                .of(id -> capacities.getOrDefault(id, ReplicaCapacities.UNLIMITED))));
+                        .with(new BrokerReports(ReportedLogEnds.NONE, id -> capacities.getOrDefault(id, ReplicaCapacities.UNLIMITED), Set.of())));
         image = ClusterImages.replayed(image, result.records());
         return result.response();
     }

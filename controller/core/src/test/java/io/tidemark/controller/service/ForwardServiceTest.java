@@ -58,7 +58,8 @@ class ForwardServiceTest {
             .serve(ApiKeys.BROKER_HEARTBEAT, BrokerHeartbeatRequestData.class,
                     this::heartbeat)
             .serve(ApiKeys.DESCRIBE_QUORUM, DescribeQuorumRequestData.class,
-                    ForwardServiceTest::fieldsOfANewerVersion), null);
+                    ForwardServiceTest::fieldsOfANewerVersion),
+            null);
 
     /** An example of a decision: its record registers the broker that sends the request. */
     private ControllerResult<AllocateProducerIdsResponseData> registerOne(ClusterImage image,

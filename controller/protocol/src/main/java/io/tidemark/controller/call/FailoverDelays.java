@@ -24,7 +24,8 @@ public record FailoverDelays(ClusterImage image, int fileDelayMs) {
     }
 
     public int ofTopic(String topic) {
-        return OF_TOPIC.valueIn(image.configs().of(ConfigResource.topic(topic))::value).orElseGet(this::ofCluster);
+        return OF_TOPIC.valueIn(image.configs().of(ConfigResource.topic(topic))::value)
+                .orElseGet(this::ofCluster);
     }
 
     /** Returns every delay that a topic may have, and 0. It reads the configs of all topics. */
@@ -38,6 +39,7 @@ public record FailoverDelays(ClusterImage image, int fileDelayMs) {
     }
 
     private int ofCluster() {
-        return OF_BROKERS.valueIn(image.configs().of(ConfigResource.CLUSTER_DEFAULT)::value).orElse(fileDelayMs);
+        return OF_BROKERS.valueIn(image.configs().of(ConfigResource.CLUSTER_DEFAULT)::value)
+                .orElse(fileDelayMs);
     }
 }

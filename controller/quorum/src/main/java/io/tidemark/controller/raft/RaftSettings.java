@@ -51,8 +51,6 @@ public record RaftSettings(Voter self, Path directory, Elections elections, Send
      * @param snapshotBytes the maximum number of bytes of a snapshot in a request
      */
     public record Sending(int timeoutMs, int entryBytes, int snapshotBytes) {
-        public static final Sending STANDARD = new Sending(2_000, 1 << 20, 1 << 20);
-
         public Sending {
             if (timeoutMs < 1 || entryBytes < 1 || snapshotBytes < 1)
                 throw new IllegalArgumentException("invalid timeout or size");

@@ -2,9 +2,6 @@ package io.tidemark.controller.storage;
 
 /** Observes the writes of the term and the vote. Called under the lock of JRaft's node; must not block. */
 public interface VoteWriteListener {
-    /** Observes nothing. */
-    VoteWriteListener NONE = () -> () -> {};
-
     /**
      * Called before a write.
      *

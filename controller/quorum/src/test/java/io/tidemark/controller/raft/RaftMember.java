@@ -69,7 +69,7 @@ final class RaftMember implements AutoCloseable {
                 SystemRandomness.INSTANCE, faults, 16);
         RaftSettings settings = new RaftSettings(self,
                 directory.resolve(SegmentLogStorage.DIRECTORY_NAME), elections,
-                RaftSettings.Sending.STANDARD, bytesBetweenSnapshots,
+                new RaftSettings.Sending(2_000, 1 << 20, 1 << 20), bytesBetweenSnapshots,
                 SMALL_SEGMENTS);
         node = new RaftNode(settings,
                 new RaftEnvironment(shards.shard(0), transport, port, new ControllerAddresses(self, voters),

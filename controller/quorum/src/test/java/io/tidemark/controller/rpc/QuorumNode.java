@@ -20,7 +20,6 @@ import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.storage.RaftStorage;
 import io.tidemark.controller.storage.SegmentLogStorage;
-import io.tidemark.controller.storage.VoteWriteListener;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.FailingFaultHandler;
@@ -61,7 +60,7 @@ final class QuorumNode {
         LogEnvironment environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 SystemRandomness.INSTANCE, faults, 16);
         new RaftStorage(directory.resolve(SegmentLogStorage.DIRECTORY_NAME), environment, SMALL_SEGMENTS,
-                VoteWriteListener.NONE)
+                () -> () -> {})
                 .configure(options);
         options.setFsm(words);
         options.setElectionTimeoutMs(300);

@@ -48,7 +48,8 @@ public record ReportFolder(Disk disk, Path path) {
         for (String name : disk.names(path).stream().filter(NAME.asMatchPredicate()).toList()) {
             Path file = path.resolve(name);
             ByteBuffer bytes = new AtomicFile(disk, file).read(MAX_BYTES);
-            if (bytes == null || bytes.remaining() <= Integer.BYTES || bytes.getInt() != (int) Digests.crc32c(bytes))
+            if (bytes == null || bytes.remaining() <= Integer.BYTES
+                    || bytes.getInt() != (int) Digests.crc32c(bytes))
                 throw new CorruptStateFileException(file,
                         "its checksum is wrong; copy it from its node again");
             if (bytes.get() != VERSION)

@@ -56,7 +56,8 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
         SecretFiles.protect(disk, file.resolveSibling(file.getFileName() + AtomicFile.TEMPORARY_SUFFIX));
         ByteBuffer body = encode();
         new AtomicFile(disk, file)
-                .write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt((int) Digests.crc32c(body)).put(body)
+                .write(ByteBuffer.allocate(Integer.BYTES + body.remaining())
+                        .putInt((int) Digests.crc32c(body)).put(body)
                         .flip());
     }
 
@@ -70,7 +71,8 @@ record RecoveryReport(int nodeId, String clusterId, boolean isShared, long recov
 
     static RecoveryReport read(Disk disk, Path file) throws IOException, CorruptStateFileException {
         ByteBuffer bytes = new AtomicFile(disk, file).read(MAX_BYTES);
-        if (bytes == null || bytes.remaining() <= Integer.BYTES || bytes.getInt() != (int) Digests.crc32c(bytes))
+        if (bytes == null || bytes.remaining() <= Integer.BYTES
+                || bytes.getInt() != (int) Digests.crc32c(bytes))
             throw new CorruptStateFileException(file, "its checksum is wrong; copy it from its node again");
         if (bytes.get() != VERSION)
             throw new CorruptStateFileException(file,

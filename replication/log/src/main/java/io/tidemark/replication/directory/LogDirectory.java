@@ -2,8 +2,8 @@ package io.tidemark.replication.directory;
 
 import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.IoAction;
+import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.checkpoint.DurableDirectory;
 import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;

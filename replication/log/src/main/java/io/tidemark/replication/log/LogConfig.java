@@ -123,12 +123,8 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
     public record Tiering(boolean isOn, Retention local, boolean isCopying, boolean isDeletedWhenOff,
             CopyLag lag,
             BacklogLimit backlog) {
-        public static final Tiering OFF = new Tiering(false, Retention.FOR_EVER, false, false);
-
-        /** Creates the configuration of a topic whose segments are copied at once, and kept until they are. */
-        public Tiering(boolean isOn, Retention local, boolean isCopying, boolean isDeletedWhenOff) {
-            this(isOn, local, isCopying, isDeletedWhenOff, CopyLag.NONE, BacklogLimit.NONE);
-        }
+        public static final Tiering OFF = new Tiering(false, Retention.FOR_EVER, false, false, CopyLag.NONE,
+                BacklogLimit.NONE);
 
         /** Whether each segment is copied before it may leave the disk. */
         public boolean isUploading() {
@@ -209,12 +205,7 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
         public Acceptance(int maxMessageBytes, boolean logAppendTime, long timestampBeforeMaxMs,
                 long timestampAfterMaxMs) {
             this(maxMessageBytes, logAppendTime, timestampBeforeMaxMs, timestampAfterMaxMs,
-                    RecordRules.DEFAULT);
-        }
-
-        public Acceptance(int maxMessageBytes, boolean logAppendTime, long timestampBeforeMaxMs,
-                long timestampAfterMaxMs, RecordRules records) {
-            this(maxMessageBytes, logAppendTime, timestampBeforeMaxMs, timestampAfterMaxMs, records, false);
+                    RecordRules.DEFAULT, false);
         }
     }
 

@@ -12,5 +12,4 @@ package io.tidemark.replication.request;
  * @param unverifiedOffset as in {@link FetchReader.Follower}
  */
 public record FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
-        long logStartOffset, long unverifiedOffset) {
-}
+        long logStartOffset, long unverifiedOffset) {}

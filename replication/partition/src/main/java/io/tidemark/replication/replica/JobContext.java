@@ -1,8 +1,8 @@
 package io.tidemark.replication.replica;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.IoAction;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.TimeSlice;
 import java.io.IOException;

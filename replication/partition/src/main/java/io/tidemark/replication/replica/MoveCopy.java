@@ -90,7 +90,8 @@ final class MoveCopy {
     }
 
     /** Returns, once, the work that truncates the copy like the log; null if the copy has nothing to lose. */
-    @Nullable IoAction takeTruncation(PartitionLog log) {
+    @Nullable
+    IoAction takeTruncation(PartitionLog log) {
         long end = truncatedTo;
         boolean all = wasEmptied;
         truncatedTo = Long.MAX_VALUE;

@@ -48,8 +48,10 @@ class ColdPartitionTest {
     private final long startMs = it.scheduler.clock().wallMs();
 
     static Stream<Arguments> readers() {
-        return Stream.of(CONSUMER, new FetchReader.Consumer(true, true), new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED),
-                new FetchReader.Repair())
+        return Stream
+                .of(CONSUMER, new FetchReader.Consumer(true, true),
+                        new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED),
+                        new FetchReader.Repair())
                 .flatMap(reader -> Stream.of(Arguments.of(reader, true), Arguments.of(reader, false)));
     }
 

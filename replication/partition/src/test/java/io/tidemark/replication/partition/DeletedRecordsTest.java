@@ -107,7 +107,8 @@ class DeletedRecordsTest {
         for (int i = 1; i <= 50; i++) {
             Partition each = it.openAnother(i);
             it.run(() -> each.assign(
-                    new PartitionRegistration(OneReplica.SELF, 1, 2, BrokerIds.of(1), BrokerIds.of(1), null)));
+                    new PartitionRegistration(OneReplica.SELF, 1, 2, BrokerIds.of(1), BrokerIds.of(1),
+                            null)));
             it.produce(each, 1, Batches.of(it.scheduler.clock().wallMs(), new byte[10]));
             each.log().creation().sync(); // otherwise the first deletion of each log does that
             beside.add(each);

@@ -204,7 +204,8 @@ class FollowerTest {
             ByteBuffer batch = Batches.placed(40, 1, 1, new byte[1], new byte[1], new byte[1]);
             it.run(() -> it.partition.fetching().fetched(amidst, answer(batch, 43, 41, null)));
             it.passMs(0);
-            assertThat(next()).isEqualTo(new FetchPosition(2, 1, 43, 1, 41, FetchReader.Follower.ALL_VERIFIED));
+            assertThat(next())
+                    .isEqualTo(new FetchPosition(2, 1, 43, 1, 41, FetchReader.Follower.ALL_VERIFIED));
             assertThat(it.consumerFetches(41, false).bytes()).isPositive();
         }
     }
@@ -272,7 +273,8 @@ class FollowerTest {
         it.shard.run(() -> {
             it.partition.fetching().fetched(position, answer(NOTHING, 1, 0, new EpochEndOffset(1, 1)));
             it.partition
-                    .assign(new PartitionRegistration(1, 3, 99, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2), null));
+                    .assign(new PartitionRegistration(1, 3, 99, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2),
+                            null));
             assertThat(it.partition.isLeader()).isFalse();
             assertThat(it.partition
                     .fetch(new PartitionFetch(new FetchReader.Consumer(false, false), 0, -1, -1, 9),

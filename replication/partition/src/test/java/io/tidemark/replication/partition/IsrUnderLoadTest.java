@@ -119,7 +119,8 @@ class IsrUnderLoadTest {
         it.followerFetches(3, 0, 1);
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
         it.followerFetches(2, 1, 1);
-        PartitionFetch withoutRoom = new PartitionFetch(new FetchReader.Follower(3, 30, 0, FetchReader.Follower.ALL_VERIFIED), 0, 1,
+        PartitionFetch withoutRoom = new PartitionFetch(
+                new FetchReader.Follower(3, 30, 0, FetchReader.Follower.ALL_VERIFIED), 0, 1,
                 PartitionFetch.NO_EPOCH, 0);
         for (int i = 0; i < 20; i++) {
             it.passMs(100);
@@ -143,7 +144,8 @@ class IsrUnderLoadTest {
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
         it.followerFetches(2, 1, 1);
         assertBroker3LeavesAfter(2_500, () -> other.fetch(
-                new PartitionFetch(new FetchReader.Follower(3, 30, 0, FetchReader.Follower.ALL_VERIFIED), 0, 1, PartitionFetch.NO_EPOCH, MIB),
+                new PartitionFetch(new FetchReader.Follower(3, 30, 0, FetchReader.Follower.ALL_VERIFIED), 0,
+                        1, PartitionFetch.NO_EPOCH, MIB),
                 true));
     }
 

@@ -52,7 +52,8 @@ class MinInsyncReplicasTest {
         it.lead(1, 1);
         it.produce(1);
         it.run(() -> it.partition
-                .assign(new PartitionRegistration(2, 2, 100, BrokerIds.of(1, 2, 3), BrokerIds.of(2), null), 1));
+                .assign(new PartitionRegistration(2, 2, 100, BrokerIds.of(1, 2, 3), BrokerIds.of(2), null),
+                        1));
         assertThat(it.log.highWatermark()).isZero();
     }
 
@@ -62,7 +63,8 @@ class MinInsyncReplicasTest {
         alone.lead(1, 1, 2);
         alone.produce(1);
         alone.run(() -> alone.partition
-                .assign(new PartitionRegistration(1, 1, 100, BrokerIds.of(1, 2, 3), BrokerIds.of(1), null), 2));
+                .assign(new PartitionRegistration(1, 1, 100, BrokerIds.of(1, 2, 3), BrokerIds.of(1), null),
+                        2));
         assertThat(alone.log.highWatermark()).isZero();
     }
 

@@ -78,7 +78,8 @@ class MirroredLeaderTest {
     @Test
     void aFollowerWithLaterEpochsOfTheSourceTruncates() {
         copy(plain(0, 3));
-        PartitionFetch fetch = new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), 9, EPOCH, 4, 100);
+        PartitionFetch fetch = new PartitionFetch(
+                new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), 9, EPOCH, 4, 100);
         assertThat(it.call(() -> it.partition.fetch(fetch, true)).diverging())
                 .isEqualTo(new EpochEndOffset(3, 1));
     }
@@ -135,7 +136,8 @@ class MirroredLeaderTest {
     @Test
     void aTruncationIsAgreedWhenAllReplicasInSyncHaveFetched() {
         copy(plain(0, 3), plain(1, 3));
-        it.lead(EPOCH + 1, new Mirroring(true, 1, NO_BOUNDS.toBuilder().setTruncationOffset(1).build(), false));
+        it.lead(EPOCH + 1,
+                new Mirroring(true, 1, NO_BOUNDS.toBuilder().setTruncationOffset(1).build(), false));
         assertThat(it.log.logEndOffset()).isEqualTo(1);
         it.followerFetches(2, 1, EPOCH + 1);
         it.followerFetches(3, 2, EPOCH + 1);

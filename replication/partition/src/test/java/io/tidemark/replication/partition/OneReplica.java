@@ -414,7 +414,8 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     FetchedPartition followerFetches(int broker, long brokerEpoch, long offset, int leaderEpoch) {
-        FetchReader reader = new FetchReader.Follower(broker, brokerEpoch, 0, FetchReader.Follower.ALL_VERIFIED);
+        FetchReader reader = new FetchReader.Follower(broker, brokerEpoch, 0,
+                FetchReader.Follower.ALL_VERIFIED);
         FetchedPartition found = call(() -> partition
                 .fetch(new PartitionFetch(reader, offset, leaderEpoch, PartitionFetch.NO_EPOCH, 1 << 20),
                         true));

@@ -83,8 +83,9 @@ class PipelinedFetchTest {
     }
 
     private void report(long offset, int leaderEpoch) {
-        it.run(() -> session.put(it.partition.id(), new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED),
-                offset, leaderEpoch, PartitionFetch.NO_EPOCH, batchBytes * 3 / 2)));
+        it.run(() -> session.put(it.partition.id(),
+                new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED),
+                        offset, leaderEpoch, PartitionFetch.NO_EPOCH, batchBytes * 3 / 2)));
     }
 
     private List<PartitionResult> fetch(int inFlight) {

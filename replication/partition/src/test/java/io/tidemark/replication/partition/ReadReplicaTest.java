@@ -250,7 +250,8 @@ class ReadReplicaTest {
     }
 
     private static PartitionFetch follower(long offset) {
-        return new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), offset, 1, -1, 1 << 20);
+        return new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED),
+                offset, 1, -1, 1 << 20);
     }
 
     private FetchedPartition fetch(String rack, long offset) {

@@ -207,7 +207,8 @@ class ShardFetchSessionTest {
         assertThat(results).singleElement().satisfies(each -> assertThat(each.highWatermark()).isEqualTo(1));
         it.lead(2, 1, 2);
         it.run(() -> session.put(it.partition.id(),
-                new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), 1, 2, -1, 1 << 20)));
+                new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), 1,
+                        2, -1, 1 << 20)));
         again(session, 0);
         assertThat(results).hasSize(2);
         assertThat(results.getLast().highWatermark()).isEqualTo(1);
@@ -219,7 +220,8 @@ class ShardFetchSessionTest {
     }
 
     private static PartitionFetch followerOfEpoch(long offset, int lastFetchedEpoch) {
-        return new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), offset, 1, lastFetchedEpoch, 1 << 20);
+        return new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED),
+                offset, 1, lastFetchedEpoch, 1 << 20);
     }
 
     @Test
@@ -283,7 +285,8 @@ class ShardFetchSessionTest {
         it.followerFetches(2, 1, 1);
         expireAllRecords();
         it.run(() -> it.partition
-                .reconfigure(LogConfig.DEFAULT.with(new Tiering(true, Retention.FOR_EVER, true, false))));
+                .reconfigure(LogConfig.DEFAULT.with(new Tiering(true, Retention.FOR_EVER, true, false,
+                        LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE))));
         fetch(consumer(), 1, 500);
         assertThat(results).isEmpty();
         it.run(() -> it.partition.reconfigure(LogConfig.DEFAULT));
@@ -324,7 +327,8 @@ class ShardFetchSessionTest {
     }
 
     private PartitionFetch follower(long offset) {
-        return new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED), offset, 1, -1, 1 << 20);
+        return new PartitionFetch(new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED),
+                offset, 1, -1, 1 << 20);
     }
 
     private static PartitionFetch consumer() {

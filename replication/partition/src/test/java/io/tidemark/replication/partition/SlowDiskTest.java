@@ -107,7 +107,8 @@ class SlowDiskTest implements DirectoryWrites {
                 .mapToObj(each -> it.open(new TopicIdPartition(new Uuid(7, each), 0, "wide" + each)))
                 .toList();
         for (Partition each : wide) {
-            it.run(() -> each.assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1), BrokerIds.of(1), null)));
+            it.run(() -> each
+                    .assign(new PartitionRegistration(1, 1, 1, BrokerIds.of(1), BrokerIds.of(1), null)));
             writeOf("wide", each, 1, BATCH_BYTES);
             writeOf("narrow", it.partition, 1, BATCH_BYTES);
         }

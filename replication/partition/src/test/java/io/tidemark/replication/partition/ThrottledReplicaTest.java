@@ -224,12 +224,15 @@ class ThrottledReplicaTest {
 
     private void received(long offset, long highWatermark) {
         ByteBuffer batch = Batches.placed(offset, 1, 1, new byte[100]);
-        it.run(() -> it.partition.fetching().fetched(new FetchPosition(2, 1, offset, -1, 0, FetchReader.Follower.ALL_VERIFIED),
+        it.run(() -> it.partition.fetching().fetched(
+                new FetchPosition(2, 1, offset, -1, 0, FetchReader.Follower.ALL_VERIFIED),
                 new LeaderResponse(Errors.NONE, highWatermark, 0, null, batch)));
         assertThat(it.log.logEndOffset()).isEqualTo(offset + 1);
     }
 
     private static PartitionFetch follower(int brokerId, long brokerEpoch, long offset) {
-        return new PartitionFetch(new FetchReader.Follower(brokerId, brokerEpoch, 0, FetchReader.Follower.ALL_VERIFIED), offset, 1, -1, 1 << 20);
+        return new PartitionFetch(
+                new FetchReader.Follower(brokerId, brokerEpoch, 0, FetchReader.Follower.ALL_VERIFIED), offset,
+                1, -1, 1 << 20);
     }
 }

@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MissingSegmentsTest {
     private static final long PRODUCER = 7;
     private static final LogConfig TIERED = DamagedReplica.CONFIG
-            .with(new Tiering(true, Retention.FOR_EVER, true, false));
+            .with(new Tiering(true, Retention.FOR_EVER, true, false, LogConfig.CopyLag.NONE,
+                    LogConfig.BacklogLimit.NONE));
 
     private DamagedReplica replica = new DamagedReplica();
 

@@ -141,7 +141,8 @@ class ReplicaMoveTest {
                 it.it.shard.run(() -> {
                     assertThat(fetch(0, new FetchReader.Consumer(false, true)).error())
                             .isEqualTo(Errors.NONE);
-                    assertThat(fetch(4, new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED)).error()).isEqualTo(Errors.NONE);
+                    assertThat(fetch(4, new FetchReader.Follower(2, 20, 0, FetchReader.Follower.ALL_VERIFIED))
+                            .error()).isEqualTo(Errors.NONE);
                     it.it.partition.append(OneReplica.request(ProduceRequest.ALL, batch,
                             ProduceRequest.ANY_EPOCH, produceResults));
                 });
@@ -368,7 +369,7 @@ class ReplicaMoveTest {
                 () -> it.it.partition.remove(Errors.UNKNOWN_TOPIC_OR_PARTITION, () -> done.add("released")));
         it.it.passMs(2_000);
         assertThat(done).containsExactly("released");
-        Objects.requireNonNull(it.it.store.delete(OneReplica.id().topicPartition())).remove();
+        Objects.requireNonNull(it.it.store.delete(OneReplica.id().topicPartition(), 0)).remove();
         assertThat(it.directories()).isEmpty();
     }
 

@@ -7,6 +7,7 @@ import static io.tidemark.replication.tier.TieredReplica.range;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.objectstore.Contents;
@@ -226,7 +227,8 @@ class RemoteDamageTest {
 
     /** Uploads further segments that also stay on the disk, and deletes one of them from the store. */
     private RemoteSegment loseASegmentWithALocalCopy() throws IOException {
-        replica.reconfigure(CONFIG.with(new Tiering(true, Retention.FOR_EVER, true, false)));
+        replica.reconfigure(CONFIG.with(new Tiering(true, Retention.FOR_EVER, true, false,
+                LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE)));
         replica.write(50);
         replica.settle();
         RemoteSegment lost = replica.remote().segmentsFrom(110).getFirst();
@@ -249,9 +251,11 @@ class RemoteDamageTest {
     @Test
     void theLocalCopyOfADamagedSegmentStaysUntilItIsUploadedAgain() throws IOException {
         RemoteSegment lost = loseASegmentWithALocalCopy();
-        replica.reconfigure(CONFIG.with(new Tiering(true, Retention.FOR_EVER, false, false)));
+        replica.reconfigure(CONFIG.with(new Tiering(true, Retention.FOR_EVER, false, false,
+                LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE)));
         it.passMs((long) DamagedSegments.AUDIT_INTERVALS * INTERVAL_MS);
-        replica.reconfigure(CONFIG.with(new Tiering(true, TieredReplica.LOCAL, false, false)));
+        replica.reconfigure(CONFIG.with(new Tiering(true, TieredReplica.LOCAL, false, false,
+                LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE)));
         replica.settle();
         assertThat(it.partition.log().logStartOffset()).isEqualTo(lost.baseOffset());
         assertThat(replica.offsetsFrom(0)).isEqualTo(range(0, 150));

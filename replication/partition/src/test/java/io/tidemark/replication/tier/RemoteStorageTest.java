@@ -113,7 +113,8 @@ class RemoteStorageTest {
         replica.write(100);
         replica.settle();
         it.run(() -> it.partition.reconfigure(
-                CONFIG.with(new Tiering(false, LOCAL, false, true))));
+                CONFIG.with(new Tiering(false, LOCAL, false, true, LogConfig.CopyLag.NONE,
+                        LogConfig.BacklogLimit.NONE))));
         it.passMs(INTERVAL_MS);
         assertThat(replica.folder().names()).isEmpty();
         assertThat(replica.earliest()).isEqualTo(it.log.logStartOffset());
@@ -396,7 +397,8 @@ class RemoteStorageTest {
         replica.write(100);
         replica.settle();
         it.follow(2, 2);
-        replica.reconfigure(CONFIG.with(new Tiering(false, LOCAL, true, true)));
+        replica.reconfigure(CONFIG.with(
+                new Tiering(false, LOCAL, true, true, LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE)));
         it.lead(3, 1);
         replica.settle();
         assertThat(replica.folder().names()).isEmpty();
@@ -408,7 +410,8 @@ class RemoteStorageTest {
         replica.write(100);
         replica.settle();
         replica.faulty.takeDown();
-        replica.reconfigure(CONFIG.with(new Tiering(false, LOCAL, true, true)));
+        replica.reconfigure(CONFIG.with(
+                new Tiering(false, LOCAL, true, true, LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE)));
         it.passMs(100);
         replica.faulty.heal();
         replica.reconfigure(CONFIG);

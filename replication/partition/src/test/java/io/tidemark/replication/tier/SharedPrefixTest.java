@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.objectstore.FakeWriter;
@@ -46,7 +47,8 @@ class SharedPrefixTest {
         intruder.retry();
         assertThat(intruder.status().problem()).contains(problem);
         assertThat(intruder.it.log.logStartOffset()).isEqualTo(localStart);
-        intruder.reconfigure(CONFIG.with(new Tiering(false, TieredReplica.LOCAL, true, true)));
+        intruder.reconfigure(CONFIG.with(new Tiering(false, TieredReplica.LOCAL, true, true,
+                LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE)));
         intruder.retry();
         intruder.it.run(() -> Objects.requireNonNull(intruder.it.partition.tiering()).deleteAll());
         intruder.retry();

@@ -50,7 +50,8 @@ final class TieredReplica {
     static final Retention LOCAL = new Retention(-1, 2_000);
     static final LogConfig CONFIG = LogConfig.DEFAULT
             .with(new Rolling(1_000, Long.MAX_VALUE, 0, 10 << 20, 4_096))
-            .with(Retention.FOR_EVER).with(new Tiering(true, LOCAL, true, false));
+            .with(Retention.FOR_EVER)
+            .with(new Tiering(true, LOCAL, true, false, LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE));
     static final List<Path> DIRECTORIES = List.of(Path.of("/data"), Path.of("/other"));
     static final Path CACHE = Path.of("/cache");
     static final RemoteLocation LOCATION = new RemoteLocation(OneReplica.id(), OneReplica.ORIGINAL_NAME);

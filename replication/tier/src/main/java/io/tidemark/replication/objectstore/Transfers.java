@@ -1,9 +1,9 @@
 package io.tidemark.replication.objectstore;
 
+import io.tidemark.common.port.IoSupplier;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Backoff;
-import io.tidemark.common.port.IoSupplier;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,8 +1,8 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.common.port.IoSupplier;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Backoff;
-import io.tidemark.common.port.IoSupplier;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.log.LogOfflineException;

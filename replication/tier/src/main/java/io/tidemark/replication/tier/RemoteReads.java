@@ -1,8 +1,8 @@
 package io.tidemark.replication.tier;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.IoSupplier;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.StoreHealth;

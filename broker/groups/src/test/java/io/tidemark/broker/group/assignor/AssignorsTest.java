@@ -116,7 +116,8 @@ class AssignorsTest {
                 Map.of("in-x", new Subscriber(null, "x", Set.of(topic(0)), PartitionSet.EMPTY), "in-y",
                         new Subscriber(null, "y", Set.of(topic(0)), PartitionSet.EMPTY))));
 
-        assertThat(assigned).isEqualTo(Map.of("in-x", PartitionSet.of(Map.of(topic(0), List.of(0, 3))), "in-y",
-                PartitionSet.of(Map.of(topic(0), List.of(1, 2)))));
+        assertThat(assigned)
+                .isEqualTo(Map.of("in-x", PartitionSet.of(Map.of(topic(0), List.of(0, 3))), "in-y",
+                        PartitionSet.of(Map.of(topic(0), List.of(1, 2)))));
     }
 }

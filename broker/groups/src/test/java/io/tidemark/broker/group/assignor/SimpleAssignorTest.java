@@ -87,7 +87,8 @@ class SimpleAssignorTest {
 
     @Test
     void whoJoinsOrLeavesMovesLittle() {
-        PartitionSet partitions = PartitionSet.of(Map.of(topic(0), List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)));
+        PartitionSet partitions = PartitionSet
+                .of(Map.of(topic(0), List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)));
         Map<String, Sharer> members = members(3, partitions.topicIds());
         Map<String, PartitionSet> before = SimpleAssignor.assign(partitions, members);
 

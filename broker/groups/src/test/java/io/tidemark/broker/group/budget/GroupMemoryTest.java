@@ -42,12 +42,14 @@ class GroupMemoryTest {
     @ParameterizedTest
     @EnumSource(GroupKind.class)
     void theEstimateOfGroupsIsCloseToTheirHeap(GroupKind kind) {
-        assertEstimate(() -> new JoiningMembers(kind, GroupBudgets.of(MemoryBudgets.unlimited()), groups(kind)),
+        assertEstimate(
+                () -> new JoiningMembers(kind, GroupBudgets.of(MemoryBudgets.unlimited()), groups(kind)),
                 loaded -> loaded.coordinator.machine().newest().groupBytes());
     }
 
     private static GroupsState groups(GroupKind kind) {
-        JoiningMembers members = new JoiningMembers(kind, GroupBudgets.of(MemoryBudgets.unlimited()), GroupsState.EMPTY);
+        JoiningMembers members = new JoiningMembers(kind, GroupBudgets.of(MemoryBudgets.unlimited()),
+                GroupsState.EMPTY);
         for (int round = 0; round < (kind == GroupKind.CLASSIC ? 1 : 3); round++) {
             for (int i = 0; i < GROUPS * MEMBERS; i++)
                 members.join("application-" + i / MEMBERS, new Uuid(1, i).toString());
@@ -70,7 +72,8 @@ class GroupMemoryTest {
                 int group = i / partitions / topics;
                 GroupRecord written = new GroupRecord.OffsetCommitted("application-" + group,
                         new TopicPartition("topic-" + i / partitions % topics, i % partitions),
-                        new CommittedOffset(i, 0, hasMetadata ? "position-" + i : "", i, -1, new Uuid(1, 1), CommittedOffset.NOT_ON_COPY));
+                        new CommittedOffset(i, 0, hasMetadata ? "position-" + i : "", i, -1, new Uuid(1, 1),
+                                CommittedOffset.NOT_ON_COPY));
                 GroupRecord read = Objects
                         .requireNonNull(format.read(format.key(written), format.value(written)));
                 state = isPending ? format.replayInTransaction(state, group, read)

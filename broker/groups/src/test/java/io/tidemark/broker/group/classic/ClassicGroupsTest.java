@@ -181,7 +181,8 @@ class ClassicGroupsTest {
     void groupsInEveryStateAreDescribedAndListed() {
         GroupsState offsets = GroupReplay.of(GroupsState.EMPTY,
                 List.of(new GroupRecord.OffsetCommitted("offsets",
-                        new TopicPartition("t", 0), new CommittedOffset(1, -1, "", 0, -1, Uuid.ZERO_UUID, CommittedOffset.NOT_ON_COPY))));
+                        new TopicPartition("t", 0),
+                        new CommittedOffset(1, -1, "", 0, -1, Uuid.ZERO_UUID, CommittedOffset.NOT_ON_COPY))));
         ClassicGroupsFixture next = new ClassicGroupsFixture(SETTINGS, offsets, 0);
         next.joinAsNewMember("range").get();
         List<ListedGroup> listed = next.ask(next.groups::list).get();

@@ -127,7 +127,8 @@ class ShareGroupsTest {
         fixture.cleanUp();
 
         assertThat(fixture.states.partitions()).containsExactly(new SharePartitionId(GROUP, id("b"), 0));
-        assertThat(assigned(fixture.send(staying("one", 5)))).isEqualTo(PartitionSet.of(Map.of(id("b"), List.of(0))));
+        assertThat(assigned(fixture.send(staying("one", 5))))
+                .isEqualTo(PartitionSet.of(Map.of(id("b"), List.of(0))));
     }
 
     @Test

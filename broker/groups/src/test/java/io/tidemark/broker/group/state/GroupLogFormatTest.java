@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class GroupLogFormatTest {
     private static final GroupRecord OFFSET = new GroupRecord.OffsetCommitted("group",
-            new TopicPartition("topic", 1), new CommittedOffset(5, 2, "note", 6, -1, new Uuid(3, 4), CommittedOffset.NOT_ON_COPY));
+            new TopicPartition("topic", 1),
+            new CommittedOffset(5, 2, "note", 6, -1, new Uuid(3, 4), CommittedOffset.NOT_ON_COPY));
     private static final GroupRecord OFFSET_ON_COPY = new GroupRecord.OffsetCommitted("group",
             new TopicPartition("topic", 1), new CommittedOffset(5, 2, "", 6, -1, new Uuid(3, 4), 4));
     private static final GroupRecord GROUP = new GroupRecord.GroupStored("group",

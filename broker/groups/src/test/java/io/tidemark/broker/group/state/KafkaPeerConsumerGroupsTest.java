@@ -87,8 +87,9 @@ class KafkaPeerConsumerGroupsTest {
         if (hasEpochs(assigned))
             call(assigned, "setAssignmentEpochs", List.of(3, 5));
         call(value, "setAssignedPartitions", List.of(assigned));
-        AssignedPartitions epochs = AssignedPartitions.since(3, PartitionSet.of(Map.of(TOPIC, List.of(0)))).plus(5,
-                PartitionSet.of(Map.of(TOPIC, List.of(1))));
+        AssignedPartitions epochs = AssignedPartitions.since(3, PartitionSet.of(Map.of(TOPIC, List.of(0))))
+                .plus(5,
+                        PartitionSet.of(Map.of(TOPIC, List.of(1))));
         AssignedPartitions expected = hasEpochs(assigned) ? epochs
                 : AssignedPartitions.since(5, PartitionSet.of(Map.of(TOPIC, List.of(0, 1))));
         AssignmentChanged ours = new AssignmentChanged("g", "m",

@@ -49,7 +49,8 @@ class KafkaPeerGroupsTest {
             Uuid topicId = expires || random.oneIn(2) ? Uuid.ZERO_UUID
                     : new Uuid(random.nextLong(), random.nextLong());
             CommittedOffset offset = new CommittedOffset(random.nextLong(), epoch, string(random),
-                    random.nextLong() >>> 1, expires ? random.nextLong() >>> 1 : -1, topicId, CommittedOffset.NOT_ON_COPY);
+                    random.nextLong() >>> 1, expires ? random.nextLong() >>> 1 : -1, topicId,
+                    CommittedOffset.NOT_ON_COPY);
             String group = string(random);
             TopicPartition partition = new TopicPartition(string(random), random.nextInt(1_000));
             Object kafkas = callStatic(HELPERS, "newOffsetCommitRecord", group, partition.topic(),

@@ -90,7 +90,8 @@ class CopiedOffsetsTest {
     @Test
     void anEqualOffsetIsWrittenOnlyIfItIsOldOrNotReplicated() {
         OffsetTable stored = OffsetTable.EMPTY.plus(PARTITION.topicPartition(),
-                new CommittedOffset(10, 3, "note", 100, CommittedOffset.NO_TIMESTAMP, PARTITION.topicId(), CommittedOffset.NOT_ON_COPY));
+                new CommittedOffset(10, 3, "note", 100, CommittedOffset.NO_TIMESTAMP, PARTITION.topicId(),
+                        CommittedOffset.NOT_ON_COPY));
         assertThat(offsets.toCommit(List.of(stored, stored), _ -> true, 100).topics()).isEmpty();
         assertThat(offsets.toCommit(List.of(stored, stored), _ -> true, 101).topics()).hasSize(1);
         assertThat(offsets.toCommit(List.of(stored, OffsetTable.EMPTY), _ -> true, 100).topics()).hasSize(1);

@@ -17,7 +17,8 @@ class FrameMemoryTest {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedProcess process = scheduler.process("broker");
     private final SimulatedShard shard = process.shard("shard");
-    private final FrameMemory memory = new FrameMemory(64 * MIB, List.of(process.shard("first"), shard), List.of());
+    private final FrameMemory memory = new FrameMemory(64 * MIB, List.of(process.shard("first"), shard),
+            List.of());
     private final List<String> granted = new ArrayList<>();
 
     private FrameReservation request(String user, int bytes, boolean isWrite) {

@@ -86,7 +86,8 @@ final class FailoverController {
             new SimulatedCallPort(host(), shard,
                     new ControllerCallServer(
                             hello -> hellos.handle(hello, controller.committed(), whoIsActive()),
-                            new ForwardService(controller, ServedCommands.of(lifecycle), null), pulls, lifecycle));
+                            new ForwardService(controller, ServedCommands.of(lifecycle), null), pulls,
+                            lifecycle));
         }
 
         private ActiveController whoIsActive() {

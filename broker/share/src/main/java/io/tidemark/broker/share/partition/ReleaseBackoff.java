@@ -17,8 +17,6 @@ record ReleaseBackoff(Mode mode, int delayMs, int maxDelayMs) {
         OFF, FIXED, EXPONENTIAL
     }
 
-    static final ReleaseBackoff NONE = new ReleaseBackoff(Mode.OFF, 0, 0);
-
     /** Returns the pause after a number of deliveries. */
     long afterMs(int deliveryCount, Randomness randomness) {
         if (mode == Mode.OFF)

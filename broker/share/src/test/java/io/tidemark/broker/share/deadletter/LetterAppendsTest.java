@@ -62,7 +62,8 @@ class LetterAppendsTest {
         BrokerCalls calls = new BrokerCalls(shards.shard(0), _ -> Optional.of(
                 Listener.newBuilder().setHost("127.0.0.1").setPort(leader.port()).build()),
                 BrokerConnector.of(shards.shard(0), Runnable::run,
-                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SocketBuffers.AUTOMATIC, () -> ""));
+                        LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SocketBuffers.AUTOMATIC,
+                        () -> ""));
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
         new LetterAppends(images, leader.host, calls, SystemClock.INSTANCE).append(
                 new TopicIdPartition(id, 0, "dlq.a"), MemoryRecords.withRecords(Compression.NONE, letters),

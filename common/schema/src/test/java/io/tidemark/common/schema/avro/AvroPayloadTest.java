@@ -46,7 +46,8 @@ class AvroPayloadTest {
 
         assertThat(avro(type).toJson(payload, Integer.MAX_VALUE)).isEqualTo(quoted(value));
         assertThat(payload.position()).isEqualTo(1);
-        assertThat(HexFormat.of().formatHex(avro(type).fromJson(quoted(value), null, Integer.MAX_VALUE))).isEqualTo(hex);
+        assertThat(HexFormat.of().formatHex(avro(type).fromJson(quoted(value), null, Integer.MAX_VALUE)))
+                .isEqualTo(hex);
     }
 
     @ParameterizedTest
@@ -67,7 +68,8 @@ class AvroPayloadTest {
     void otherSpellingsAndDefaultsAreAccepted(String type, String typed, String shown) {
         ParsedSchema schema = avro(record("R", type));
 
-        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(quoted(typed), null, Integer.MAX_VALUE)), Integer.MAX_VALUE))
+        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(quoted(typed), null, Integer.MAX_VALUE)),
+                Integer.MAX_VALUE))
                 .isEqualTo(quoted("{'a':" + shown + "}"));
     }
 

@@ -41,7 +41,8 @@ class JsonPayloadTest {
     void validValuesStayExactAndOthersAreRefused(String text, String valid, String invalid, String message) {
         ParsedSchema schema = json(text);
 
-        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(quoted(valid), null, Integer.MAX_VALUE)), Integer.MAX_VALUE))
+        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson(quoted(valid), null, Integer.MAX_VALUE)),
+                Integer.MAX_VALUE))
                 .isEqualTo(quoted(valid));
         assertRefused(text, invalid, message);
     }

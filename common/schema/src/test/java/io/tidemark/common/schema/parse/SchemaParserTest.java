@@ -45,7 +45,8 @@ class SchemaParserTest {
         ParsedSchema schema = avro(record("my-db.Row", "'int','default':'none'"));
 
         assertThat(schema.normalizedText()).contains("my-db", "none");
-        assertThatThrownBy(() -> schema.fromJson("{}", null, Integer.MAX_VALUE)).hasMessageContainingAll("'a'", "default");
+        assertThatThrownBy(() -> schema.fromJson("{}", null, Integer.MAX_VALUE))
+                .hasMessageContainingAll("'a'", "default");
     }
 
     @Test
@@ -87,7 +88,8 @@ class SchemaParserTest {
 
         assertThatThrownBy(() -> json("{'$ref':'" + address + "'}"))
                 .hasMessageContaining("Nothing is fetched");
-        assertThat(json("{'$schema':'" + address + "'}").fromJson("1", null, Integer.MAX_VALUE)).containsExactly('1');
+        assertThat(json("{'$schema':'" + address + "'}").fromJson("1", null, Integer.MAX_VALUE))
+                .containsExactly('1');
     }
 
     @Test
@@ -139,7 +141,8 @@ class SchemaParserTest {
         String old = record("page-view", "{'type':'enum','name':'E','symbols':['1st']}",
                 "['null','page-view']");
         assertThat(avro(old).defects()).hasSize(2).allMatch(each -> each.startsWith("Invalid Avro name"));
-        assertThat(avro(old).fromJson(quoted("{'a':'1st','b':null}"), null, Integer.MAX_VALUE)).containsExactly(0, 0);
+        assertThat(avro(old).fromJson(quoted("{'a':'1st','b':null}"), null, Integer.MAX_VALUE))
+                .containsExactly(0, 0);
         assertThat(avro("['page-view']", "page-view", old).defects()).isEmpty();
     }
 

@@ -62,7 +62,9 @@ class ProtobufPayloadTest {
 
         assertThat(schema.toJson(payload, Integer.MAX_VALUE)).isEqualTo(json);
         assertThat(payload.position()).isZero();
-        assertThat(schema.toJson(ByteBuffer.wrap(schema.fromJson("{\"orderId\":9007199254740993}", null, Integer.MAX_VALUE)), Integer.MAX_VALUE))
+        assertThat(schema.toJson(
+                ByteBuffer.wrap(schema.fromJson("{\"orderId\":9007199254740993}", null, Integer.MAX_VALUE)),
+                Integer.MAX_VALUE))
                 .contains("9007199254740993");
     }
 
@@ -70,7 +72,9 @@ class ProtobufPayloadTest {
     void numbersOfPythonAreAcceptedWhereTheyFit() {
         ProtobufSchema row = parse(
                 PROTO3 + "message M { int64 n = 1; map<string, double> d = 2; string s = 3; M m = 4; }");
-        assertThat(row.toJson(ByteBuffer.wrap(row.fromJson("{\"n\":3.0,\"d\":{\"k\":NaN}}", null, Integer.MAX_VALUE)), Integer.MAX_VALUE))
+        assertThat(row.toJson(
+                ByteBuffer.wrap(row.fromJson("{\"n\":3.0,\"d\":{\"k\":NaN}}", null, Integer.MAX_VALUE)),
+                Integer.MAX_VALUE))
                 .isEqualTo("{\"n\":\"3\",\"d\":{\"k\":\"NaN\"},\"s\":\"\"}");
         assertThatThrownBy(() -> row.fromJson("{\"m\":{\"s\":NaN}}", null, Integer.MAX_VALUE))
                 .hasMessageContaining("'s' has NaN");
@@ -135,7 +139,8 @@ class ProtobufPayloadTest {
     @ValueSource(strings = {"", "[]", "{} {}", "{\"other\":1}", "{\"order_id\":-1}", "{\"order_id\":1.5}",
         "{\"prices\":{\"a\":\"x\"}}"})
     void jsonThatDoesNotMatchIsRefused(String json) {
-        assertThatThrownBy(() -> schema.fromJson(json, null, Integer.MAX_VALUE)).isInstanceOf(InvalidPayloadException.class);
+        assertThatThrownBy(() -> schema.fromJson(json, null, Integer.MAX_VALUE))
+                .isInstanceOf(InvalidPayloadException.class);
     }
 
     private static ByteBuffer hex(String digits) {

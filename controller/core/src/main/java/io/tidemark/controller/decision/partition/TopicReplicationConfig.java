@@ -32,7 +32,8 @@ final class TopicReplicationConfig {
     /** Returns the configuration of a topic without values of its own. */
     static TopicReplicationConfig ofCluster(ClusterImage image, NodeConfig node) {
         ConfigImage all = image.configs().of(ConfigResource.CLUSTER_DEFAULT);
-        Optional<Integer> minInsync = ReplicationKeys.MIN_INSYNC_REPLICAS.valueIn(all::value).flatMap(set -> set);
+        Optional<Integer> minInsync = ReplicationKeys.MIN_INSYNC_REPLICAS.valueIn(all::value)
+                .flatMap(set -> set);
         boolean unclean = ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE.valueIn(all::value)
                 .orElseGet(() -> node.get(ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE));
         return new TopicReplicationConfig(minInsync, unclean);
@@ -42,7 +43,8 @@ final class TopicReplicationConfig {
     TopicReplicationConfig with(ConfigImage own) {
         if (own.isEmpty())
             return this;
-        Optional<Integer> ownMinInsync = TopicKeys.MIN_INSYNC_REPLICAS.valueIn(own::value).flatMap(set -> set);
+        Optional<Integer> ownMinInsync = TopicKeys.MIN_INSYNC_REPLICAS.valueIn(own::value)
+                .flatMap(set -> set);
         return new TopicReplicationConfig(ownMinInsync.or(() -> minInsync),
                 TopicKeys.UNCLEAN_LEADER_ELECTION_ENABLE.valueIn(own::value).orElse(unclean));
     }

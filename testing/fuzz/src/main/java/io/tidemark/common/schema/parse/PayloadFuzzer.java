@@ -42,7 +42,8 @@ public final class PayloadFuzzer implements FuzzTarget {
                 () -> ByteBuffer.wrap(schema.fromJson(json, null, SchemaLimits.MAX_VALUE_CHARS_IN_NODE)));
         payload.ifPresent(schema::validate);
         payload.flatMap(bytes -> toJson(schema, bytes))
-                .ifPresent(printed -> schema.validate(ByteBuffer.wrap(schema.fromJson(printed, null, Integer.MAX_VALUE))));
+                .ifPresent(printed -> schema
+                        .validate(ByteBuffer.wrap(schema.fromJson(printed, null, Integer.MAX_VALUE))));
         return payload.isPresent();
     }
 
@@ -55,7 +56,8 @@ public final class PayloadFuzzer implements FuzzTarget {
         toJson(schema, payload).ifPresent(json -> {
             assertThat(isValid).as("the validation of %s", json).isTrue();
             if (!acceptsJson(schema, json))
-                assertThatThrownBy(() -> schema.fromJson(json, null, Integer.MAX_VALUE), "the conversion of %s", json)
+                assertThatThrownBy(() -> schema.fromJson(json, null, Integer.MAX_VALUE),
+                        "the conversion of %s", json)
                         .hasMessageContaining("a decimal ");
         });
         assertThat(payload.position()).isZero();

@@ -70,7 +70,8 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
             return;
         FetchPosition readAt = answer.diverging() != null ? position
                 : new FetchPosition(position.leader(), position.leaderEpoch(), sendOffset,
-                        position.lastFetchedEpoch(), position.logStartOffset(), FetchReader.Follower.ALL_VERIFIED);
+                        position.lastFetchedEpoch(), position.logStartOffset(),
+                        FetchReader.Follower.ALL_VERIFIED);
         next.change(id,
                 node -> node.withResponses(
                         NextState.plus(node.responses(), new ResponseInFlight(readAt, answer))));
@@ -85,7 +86,8 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
     private PartitionFetch fetchOf(FetchPosition position, int maxBytes) {
         BrokerView follower = state.view(id);
         return new PartitionFetch(
-                new FetchReader.Follower(id, follower.process().epoch(), position.logStartOffset(), FetchReader.Follower.ALL_VERIFIED),
+                new FetchReader.Follower(id, follower.process().epoch(), position.logStartOffset(),
+                        FetchReader.Follower.ALL_VERIFIED),
                 position.fetchOffset(), position.leaderEpoch(), position.lastFetchedEpoch(), maxBytes);
     }
 }

@@ -59,9 +59,8 @@ final class RoundTrip implements LoadGenerator.Source {
      * @param sending completes when all were acknowledged
      * @param acknowledged returns their number then
      * @param afterPoll called after each poll
-     * @return the number of records that were read
      */
-    long readAll(Consumer<byte[], byte[]> consumer, LatencyMeter meter, CompletableFuture<Void> sending,
+    void readAll(Consumer<byte[], byte[]> consumer, LatencyMeter meter, CompletableFuture<Void> sending,
             LongSupplier acknowledged, Runnable afterPoll) {
         long read = 0;
         long lastNanos = clock.monotonicNanos();
@@ -78,7 +77,6 @@ final class RoundTrip implements LoadGenerator.Source {
                 lastNanos = clock.monotonicNanos();
             afterPoll.run();
         }
-        return read;
     }
 
     /** Returns whether the value belongs to this run. */

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,7 +114,7 @@ final class Fencing {
 
     private void fenceSilent(BrokerHeartbeatState state) {
         tracker.end(state.brokerId());
-        fence(state.brokerId(), state.brokerEpoch(), "its heartbeats have stopped", _ -> {});
+        fence(state.brokerId(), state.brokerEpoch(), "its heartbeats have stopped");
     }
 
     /**
@@ -195,31 +194,20 @@ final class Fencing {
 
     private void giveUp(BrokerHeartbeatState state) {
         tracker.end(state.brokerId());
-        fence(state.brokerId(), state.brokerEpoch(), "its port refuses connections", _ -> {});
+        fence(state.brokerId(), state.brokerEpoch(), "its port refuses connections");
     }
 
-    /**
-     * Fences a broker, unless it is fenced, unregistered, or already being fenced.
-     *
-     * @param callback called when the sweep ends, if it was started here, also when another sweep replaced it
-     * @return whether the sweep was started
-     */
-    boolean fence(int brokerId, long brokerEpoch, String why, Consumer<Outcome<ClusterImage>> callback) {
+    /** Fences a broker, unless it is fenced, unregistered, or already being fenced. */
+    void fence(int brokerId, long brokerEpoch, String why) {
         BrokerImage broker = controller.newest().brokers().broker(brokerId);
         if (broker == null || broker.epoch() != brokerEpoch || isFencedForGood(broker))
-            return false;
+            return;
         boolean started = sweeps.begin(Kind.FENCE, brokerId, new FenceBrokerSweep(brokerId, brokerEpoch),
-                () -> callback.accept(
-                        new Outcome.NotDone<>("A concurrent change of the broker was applied first.")),
-                outcome -> {
-                    fenced(brokerId, brokerEpoch, outcome);
-                    callback.accept(outcome);
-                });
+                () -> {}, outcome -> fenced(brokerId, brokerEpoch, outcome));
         if (started) {
             returns.onReplaced(brokerId);
             LOG.info("Fencing broker {} with epoch {}, since {}", brokerId, brokerEpoch, why);
         }
-        return started;
     }
 
     /** Retries a failed fencing later: a new session begins, and ends again if the broker stays silent. */

@@ -110,7 +110,7 @@ final class Heartbeats {
         switch (action) {
             case UNFENCE -> sweeps.begin(Kind.UNFENCE, broker.id(),
                     new UnfenceSweep(broker.id(), broker.epoch()), () -> {}, _ -> {});
-            case FENCE -> fencing.fence(broker.id(), broker.epoch(), "it requested it", _ -> {});
+            case FENCE -> fencing.fence(broker.id(), broker.epoch(), "it requested it");
             case CONTROLLED_SHUTDOWN -> handOver(broker);
             case NONE, SHUT_DOWN -> {
                 // Nothing to do.
@@ -133,7 +133,7 @@ final class Heartbeats {
         switch (shutdown.next(ownEndOffset, leastOfOthers(broker.id()), now)) {
             case SWEEP -> sweep(broker, shutdown);
             case LEAVE ->
-                fencing.fence(broker.id(), broker.epoch(), "its controlled shutdown is complete", _ -> {});
+                fencing.fence(broker.id(), broker.epoch(), "its controlled shutdown is complete");
             case WAIT -> {
                 // The next heartbeat checks again.
             }

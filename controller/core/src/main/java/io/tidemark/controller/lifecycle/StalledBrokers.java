@@ -206,7 +206,7 @@ final class StalledBrokers {
                     Math.max(stalled.report().getStuckMs(), stalled.report().getDiskStalledMs()));
         }
         if (comparison.ofStuckShard() != null && isStuck(broker.id()) && !sweep.isStillNeeded())
-            fencing.fence(broker.id(), broker.epoch(), "one of its shards is stuck", _ -> {});
+            fencing.fence(broker.id(), broker.epoch(), "one of its shards is stuck");
     }
 
     /** Clears the state when this node is no longer active. */

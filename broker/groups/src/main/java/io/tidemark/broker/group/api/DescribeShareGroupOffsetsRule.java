@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
@@ -18,7 +17,6 @@ import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.Des
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * DescribeShareGroupOffsets: needs Describe on the groups and on the topics. If a request is for all topics of a group,
@@ -53,16 +51,12 @@ final class DescribeShareGroupOffsetsRule
             List<DescribeShareGroupOffsetsResponseTopic> refused) {
         List<DescribeShareGroupOffsetsRequestTopic> permitted = new ArrayList<>();
         for (DescribeShareGroupOffsetsRequestTopic each : group.topics()) {
-            if (mayDescribe(access, each.topicName()))
+            if (OffsetFetchRule.mayDescribe(access, each.topicName()))
                 permitted.add(each);
             else
                 refused.add(refused(each));
         }
         return group.duplicate().setTopics(permitted);
-    }
-
-    private static boolean mayDescribe(ClientAccess access, String topic) {
-        return access.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
     private static DescribeShareGroupOffsetsResponseTopic refused(
@@ -83,7 +77,7 @@ final class DescribeShareGroupOffsetsRule
         List<DescribeShareGroupOffsetsResponseGroup> groups = new ArrayList<>(response.groups());
         for (DescribeShareGroupOffsetsResponseGroup each : groups) {
             List<DescribeShareGroupOffsetsResponseTopic> topics = new ArrayList<>(each.topics());
-            topics.removeIf(topic -> !mayDescribe(quietly, topic.topicName()));
+            topics.removeIf(topic -> !OffsetFetchRule.mayDescribe(quietly, topic.topicName()));
             topics.addAll(refusedTopics.getOrDefault(each.groupId(), List.of()));
             each.setTopics(topics);
         }

@@ -71,7 +71,7 @@ final class OffsetFetchRule implements AccessRule<OffsetFetchRequestData, Offset
         return GroupRights.of(ApiKeys.OFFSET_FETCH, group);
     }
 
-    private static boolean mayDescribe(ClientAccess access, String topic) {
+    static boolean mayDescribe(ClientAccess access, String topic) {
         return access.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 

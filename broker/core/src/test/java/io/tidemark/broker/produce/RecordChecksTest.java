@@ -41,7 +41,8 @@ class RecordChecksTest {
     }
 
     private static LogConfig config(boolean logAppendTime, long beforeMs, long afterMs, RecordRules rules) {
-        return LogConfig.DEFAULT.with(new Acceptance(1 << 20, logAppendTime, beforeMs, afterMs, rules, false));
+        return LogConfig.DEFAULT
+                .with(new Acceptance(1 << 20, logAppendTime, beforeMs, afterMs, rules, false));
     }
 
     private static RecordRules keys() {

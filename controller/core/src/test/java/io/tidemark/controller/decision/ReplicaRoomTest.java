@@ -220,7 +220,8 @@ class ReplicaRoomTest {
     private <Q extends ApiMessage, R extends ApiMessage> R decide(Decision<Q, R> decision, Q request) {
         ControllerResult<R> result = decision.decide(image, request,
                 ClusterImages.context(image.endOffset(), Set.of())
-                        .with(new BrokerReports(ReportedLogEnds.NONE, id -> capacities.getOrDefault(id, ReplicaCapacities.UNLIMITED), Set.of())));
+                        .with(new BrokerReports(ReportedLogEnds.NONE,
+                                id -> capacities.getOrDefault(id, ReplicaCapacities.UNLIMITED), Set.of())));
         image = ClusterImages.replayed(image, result.records());
         return result.response();
     }

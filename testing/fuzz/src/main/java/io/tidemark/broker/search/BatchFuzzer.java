@@ -84,7 +84,8 @@ public final class BatchFuzzer implements FuzzTarget {
     private static LogConfig topic(boolean isCompacted, boolean recompresses, CompressionType codec) {
         RecordRules rules = new RecordRules(isCompacted, Integer.MAX_VALUE,
                 recompresses ? Compression.of(codec).build() : null, null);
-        return LogConfig.DEFAULT.with(new Acceptance(1 << 20, false, Long.MAX_VALUE, 3_600_000, rules, false));
+        return LogConfig.DEFAULT
+                .with(new Acceptance(1 << 20, false, Long.MAX_VALUE, 3_600_000, rules, false));
     }
 
     private static ByteBuffer repaired(CompressionType codec, byte[] batch) throws IOException {

@@ -12,10 +12,4 @@ package io.tidemark.replication.request;
  * @param unverifiedOffset as in {@link FetchReader.Follower}
  */
 public record FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
-        long logStartOffset, long unverifiedOffset) {
-    public FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
-            long logStartOffset) {
-        this(leader, leaderEpoch, fetchOffset, lastFetchedEpoch, logStartOffset,
-                FetchReader.Follower.ALL_VERIFIED);
-    }
-}
+        long logStartOffset, long unverifiedOffset) {}

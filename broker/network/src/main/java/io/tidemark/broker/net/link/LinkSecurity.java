@@ -61,13 +61,13 @@ public final class LinkSecurity {
         return profile;
     }
 
-    /** Returns whether connections are encrypted. */
     /** Null for the source of a mirror, whose delays say nothing about this cluster. */
     @Nullable
     PeerNetwork peers() {
         return peers;
     }
 
+    /** Returns whether connections are encrypted. */
     boolean isEncrypted() {
         return tls != null;
     }

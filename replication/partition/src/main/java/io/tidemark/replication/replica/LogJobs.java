@@ -224,7 +224,7 @@ public final class LogJobs {
 
         @Override
         public void onIo(IoAction work, Consumer<@Nullable IOException> then) {
-            context.onIo(work::run, then);
+            context.onIo(work, then);
         }
 
         @Override

@@ -43,7 +43,7 @@ public record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) 
         }
     }
 
-    /** @param folder null for a cluster of one node */
+    /** Takes the directories over. The folder is null for a cluster of one node. */
     public AdoptionResult adopt(@Nullable ReportFolder folder, boolean isDryRun)
             throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {

@@ -1,5 +1,6 @@
 package io.tidemark.testing.rules;
 
+import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ForLoopTree;
 import com.sun.source.tree.IfTree;
@@ -38,7 +39,7 @@ final class MisleadingIndentation extends TreeScanner<Void, Void> {
             case WhileLoopTree loop -> loop.getStatement();
             case null, default -> null;
         };
-        if (body != null && body.getKind() != Tree.Kind.BLOCK && lineStart(body) != lineStart(tree)
+        if (body != null && !(body instanceof BlockTree) && lineStart(body) != lineStart(tree)
                 && indentation(body) <= indentation(tree))
             found.add(source.at(body));
         return super.scan(tree, null);

@@ -5,6 +5,7 @@ import io.tidemark.sim.mutation.Mutation;
 import io.tidemark.sim.mutation.MutationSearch;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulations of logs detect the kinds of bugs that they are made for. */
 @ExtendWith(QuietLogging.class)
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class LogMutationsTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // JUnit sets it.

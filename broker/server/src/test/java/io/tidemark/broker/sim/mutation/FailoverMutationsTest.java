@@ -5,6 +5,7 @@ import io.tidemark.sim.mutation.Mutation;
 import io.tidemark.sim.mutation.MutationSearch;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each mechanism of the lease and of replacement is needed for a promise of the contract. */
 @ExtendWith(QuietLogging.class)
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class FailoverMutationsTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // JUnit sets it.

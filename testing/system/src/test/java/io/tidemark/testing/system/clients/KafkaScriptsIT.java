@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * compared with Kafka's own tools. Only the ports and the node's id differ from the file that is shipped, since other
  * tests run at the same time.
  */
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class KafkaScriptsIT {
     private static final String NODE_ID = "4711";
     private static final Duration PATIENCE = Duration.ofSeconds(90);

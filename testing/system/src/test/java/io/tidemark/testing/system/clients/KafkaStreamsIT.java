@@ -39,6 +39,7 @@ import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * commits as a group, each step in a transaction (exactly-once). The campaign {@code streams-restart} has more lines, a
  * second instance with standby copies, and kills each node five times.
  */
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class KafkaStreamsIT {
     private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("streams-restart");
     private static final int INSTANCES = IS_CAMPAIGN ? 2 : 1;

@@ -41,12 +41,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the migration from Apache Kafka: its MirrorMaker 2, which is a Kafka Connect cluster, copies topics with their
  * configs and the offsets of groups. Its settings are those in docs/getting-started/migration.md.
  */
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class MirrorMakerIT {
     private static final String TOPIC = "orders";
     private static final String TRANSACTIONAL = "orders-paid";

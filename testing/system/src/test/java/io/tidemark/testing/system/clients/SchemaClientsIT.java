@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
@@ -22,6 +23,7 @@ import org.opentest4j.TestAbortedException;
  * Tests npm's clients of the schema registry: each encodes and decodes each format through a change of the schema, and
  * exchanges records with {@code tidemark produce} and {@code consume}. Skipped where they cannot be installed.
  */
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class SchemaClientsIT {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));

@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.opentest4j.TestAbortedException;
  * reads it with a mechanism of SASL, so that each mechanism is used. In the campaign {@code secured-clients} it
  * writes and reads with each mechanism that it has. Two clients run at the same time, and each test checks one of them.
  */
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class SecuredClientsIT {
     private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("secured-clients");
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));

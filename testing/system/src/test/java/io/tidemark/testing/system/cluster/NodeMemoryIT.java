@@ -47,11 +47,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts a node of the distribution with little memory of each kind. */
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class NodeMemoryIT {
     private static final Path LAUNCHER = ChosenServers.script("tidemark");
     private static final String TOPIC = "filled";

@@ -28,6 +28,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -38,6 +39,7 @@ import org.testcontainers.utility.DockerImageName;
 
 /** Runs the image in place of apache/kafka, confluentinc/cp-kafka and bitnami/kafka. */
 @EnabledIf(value = "io.tidemark.testing.system.containers.ContainersIT#engineAnswers", disabledReason = "No Docker engine answers, or it has no compose plug-in")
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class DropInImageIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final List<String> CODECS = List.of("zstd", "snappy", "lz4");

@@ -16,12 +16,14 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills brokers one after the other while a share group (KIP-932) accepts what is written. The campaign {@code
  * groups-restart} kills every node, under more load.
  */
+@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
 class ShareGroupRestartIT {
     private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("groups-restart");
     private static final int PARTITIONS = 3;

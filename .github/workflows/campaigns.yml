@@ -20,7 +20,8 @@ jobs:
       # Those that are left out need version 1 of cgroups, or Debian, which GitHub's machines do not have.
       - id: list
         run: |
-          names=$(scripts/test --campaigns | grep -vxE 'rehearsal|kubernetes|linux')
+          all=$(scripts/test --campaigns)
+          names=$(grep -vxE 'rehearsal|kubernetes|linux' <<< "$all")
           echo "campaigns=$(jq --compact-output --null-input --raw-input '[inputs]' <<< "$names")" >> "$GITHUB_OUTPUT"
 
   campaign:

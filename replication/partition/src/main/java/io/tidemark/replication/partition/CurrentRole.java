@@ -38,7 +38,10 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     private final Predicate<PartitionRegistration> mayLead;
     private final Runnable onReadyToFetch;
 
-    /** Invariant: a leader's log is never truncated. The leader must end first, and answer its writers. */
+    /**
+     * Invariant: a leader's log is never truncated. The leader must end first, and answer its writers. No other role
+     * follows {@link Offline}.
+     */
     private PartitionRole role = Settling.INSTANCE;
 
     /** The leader epoch in which it last led or followed. Invariant: it never decreases. */
@@ -167,6 +170,8 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
 
     private void lead(PartitionRegistration next) {
         leave();
+        if (isOffline())
+            return;
         if (local.log().latestEpoch() > next.leaderEpoch()) {
             LOG.error("{} has records of epoch {}, and cannot become leader in epoch {}", local.id(),
                     local.log().latestEpoch(), next.leaderEpoch());
@@ -196,6 +201,8 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     private void follow(PartitionRegistration next, long leaderHighWatermark) {
         leave();
         pending.failWrites(Errors.NOT_LEADER_OR_FOLLOWER);
+        if (isOffline())
+            return;
         enterEpoch("follower", next);
         Follower follower = new Follower(context.brokerId(), local, pending.fetches(), trimming, next,
                 leaderHighWatermark);
@@ -213,20 +220,22 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
                     local.log().logEndOffset(), local.log().highWatermark(), next);
     }
 
-    /** Writes staged batches and leaves the role. Pending requests are kept. */
+    /** Writes staged batches and leaves the role. Pending requests are kept. A response may end the replica meanwhile. */
     private void leave() {
         if (role instanceof Leader leader)
             leader.end();
         if (role instanceof Follower follower && !local.log().isOffline())
             follower.endTurn();
-        role = Settling.INSTANCE;
+        if (!isOffline())
+            role = Settling.INSTANCE;
     }
 
     /** Leaves the role, because the log is about to be truncated, until {@link #applyNewest}. */
     void settle() {
         if (role instanceof Leader)
             throw local.fault("is truncated while it leads in epoch " + leaderEpoch);
-        role = Settling.INSTANCE;
+        if (!isOffline())
+            role = Settling.INSTANCE;
     }
 
     /** Applies the changes that were deferred while a move completed, or the remote storage was asked. */

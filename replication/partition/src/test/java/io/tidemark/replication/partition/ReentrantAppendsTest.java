@@ -1,5 +1,8 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.request.PartitionFetch;
+import io.tidemark.replication.request.FetchReader;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.BrokerIds;
@@ -42,6 +45,46 @@ class ReentrantAppendsTest {
         assertThat(it.log.nextOffset()).isEqualTo(1);
         assertThat(responses).containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER,
                 Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {OneReplica.SELF, 2})
+    void diskFailureInAResponseOfTheEndingLeaderOutlastsTheChangeOfRole(int nextLeader) {
+        it.lead(1, 1, 2, 3);
+        List<Boolean> wasOnline = new ArrayList<>();
+
+        it.run(() -> {
+            write(1, this::readFromFailedDisk);
+            it.partition.onLeadershipChange(() -> wasOnline.add(!it.partition.isOffline()));
+            it.partition.assign(new PartitionRegistration(nextLeader, 2, 2, BrokerIds.of(1, 2, 3),
+                    BrokerIds.of(1, 2, 3), null));
+            assertThat(it.partition.isOffline()).isTrue();
+        });
+
+        assertThat(responses).containsExactly(Errors.KAFKA_STORAGE_ERROR);
+        assertThat(wasOnline).containsOnly(false);
+    }
+
+    @Test
+    void replicaThatEndsInARefusalOfAWaitingWriteDoesNotFollow() {
+        it.lead(1, 1, 2, 3);
+        it.run(() -> write(ProduceRequest.ALL, () -> it.partition.stop(() -> {})));
+
+        it.follow(2, 2);
+
+        assertThat(it.partition.isOffline()).isTrue();
+    }
+
+    private void readFromFailedDisk() {
+        it.log.closeFiles();
+        it.disk.faults().failUnder(Path.of("/data"));
+        responses.add(it.partition.fetch(new PartitionFetch(new FetchReader.Follower(2, 20, 0,
+                FetchReader.Follower.ALL_VERIFIED), 0, 1, PartitionFetch.NO_EPOCH, 1 << 20), true).error());
+    }
+
+    private void write(int acks, Runnable onResponse) {
+        it.partition.append(new ProduceRequest(Batches.of(it.scheduler.clock().wallMs(), new byte[10]),
+                AppendOrigin.CLIENT, acks, 1_000, ProduceRequest.ANY_EPOCH, _ -> onResponse.run()));
     }
 
     private void write() {

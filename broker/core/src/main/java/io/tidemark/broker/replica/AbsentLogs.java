@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import org.apache.kafka.common.TopicIdPartition;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Finds the partitions that a starting broker could be elected for, although their logs went with a log directory that
  * was replaced, emptied or removed. The controllers cannot tell: they seldom know the directory of a replica. While
  * all directories list their logs, a partition without one was created as the broker went down, and has no records.
- * Stateless; does not block.
+ * While a directory is offline, it may have any absent log, so those replicas stay offline instead. Stateless; does not block.
  */
 final class AbsentLogs {
     private static final Logger LOG = LoggerFactory.getLogger(AbsentLogs.class);
@@ -34,10 +35,13 @@ final class AbsentLogs {
             for (int number = 0; number < topic.partitions().size(); number++) {
                 PartitionImage partition = topic.partitions().get(number);
                 TopicPartition name = new TopicPartition(topic.name(), number);
-                if (!partition.isLeaderCandidate(brokerId) || store.directoryOf(name) != null)
+                if (!partition.replicas().contains(brokerId) || store.directoryOf(name) != null)
                     continue;
                 // The log of an undeleted topic may still have another name; KeptReplicas looks for it.
                 if (KeptReplicas.wasDeleted(image, topic.id(), number))
+                    continue;
+                if (store.presumeOffline(new TopicIdPartition(topic.id(), name))
+                        || !partition.isLeaderCandidate(brokerId))
                     continue;
                 // A broker that has lost no writes stays eligible, unless the controllers miss one of its directories.
                 boolean lacksDirectory = hasAllWrites && !partition.isr().contains(brokerId)

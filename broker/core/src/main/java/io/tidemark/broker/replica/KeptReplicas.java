@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.DeletionsImage;
@@ -248,7 +249,10 @@ final class KeptReplicas {
                 && topic.partitions().get(number).replicas().contains(brokerId));
         for (int number = 0; wasDeleted(target, topic.id(), number); number++) {
             TopicIdPartition id = new TopicIdPartition(topic.id(), number, topic.name());
-            if (topic.partitions().get(number).isLeaderCandidate(brokerId) && !store.kept().isInStore(id))
+            PartitionImage partition = topic.partitions().get(number);
+            if (!partition.replicas().contains(brokerId) || store.kept().isInStore(id))
+                continue;
+            if (!store.presumeOffline(id) && partition.isLeaderCandidate(brokerId))
                 store.addLostLog(id.topicPartition());
         }
     }

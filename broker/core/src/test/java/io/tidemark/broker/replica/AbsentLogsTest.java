@@ -1,5 +1,8 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.replication.directory.LogDirectory;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -76,9 +79,13 @@ class AbsentLogsTest {
         assertThat(check(restart("/a"), false).lostLogs()).containsExactly(ABSENT);
     }
 
-    @Test
-    void aLogInADirectoryThatFailsDuringTheStartIsNeitherLostNorReplaced() throws Exception {
-        LogStore store = check(restartWithUnreadableLog(), true);
+    @ParameterizedTest
+    @ValueSource(strings = {"/b/t-1", "/b/meta.properties", "/b"})
+    void aLogInADirectoryThatFailsDuringTheStartIsNeitherLostNorReplaced(String denied) throws Exception {
+        createInSecondDirectory();
+
+        LogStore store = check(restartWithout(denied), true);
+
         assertThat(store.lostLogs()).isEmpty();
         assertThat(store.partitions()).contains(ABSENT);
         assertThat(store.directoryOf(ABSENT)).isSameAs(store.directories().getLast());
@@ -92,19 +99,65 @@ class AbsentLogsTest {
 
     @Test
     void aLaterTopicOfTheSameNameGetsALogInADirectoryThatWorks() throws Exception {
-        LogStore store = restartWithUnreadableLog();
+        createInSecondDirectory();
+        LogStore store = restartWithout("/b/t-1");
         assertThatThrownBy(() -> store.create(ABSENT, TOPIC)).isInstanceOf(LogOfflineException.class);
         assertThat(store.create(ABSENT, new Uuid(2, 2)).directory()).isEqualTo(Path.of("/a/t-1"));
     }
 
-    /** Creates the second partition in the second directory, and starts without the right to read it. */
-    private LogStore restartWithUnreadableLog() throws Exception {
+    @Test
+    void aDirectoryThatCannotBeOpenedKeepsItsIdAlsoOverFurtherStarts() throws Exception {
+        Uuid id = restart("/a", "/b").directories().getLast().metaProperties().directoryId();
+
+        for (int start = 0; start < 2; start++) {
+            LogDirectory failed = restartWithout("/b").directories().getLast();
+            assertThat(failed.failure()).isNotNull();
+            assertThat(failed.metaProperties().ids()).containsExactly(id);
+        }
+    }
+
+    @Test
+    void aDirectoryWhoseIdWasNeverRecordedHoldsTheAbsentLogsToo() throws Exception {
+        createInSecondDirectory();
+        disk.delete(Path.of("/a/.tidemark_other_directories"));
+
+        LogStore store = check(restartWithout("/b"), false);
+
+        assertThat(store.directories().getLast().metaProperties().ids()).isEmpty();
+        assertThat(store.lostLogs()).isEmpty();
+        assertThatThrownBy(() -> store.create(ABSENT, TOPIC)).isInstanceOf(LogOfflineException.class);
+    }
+
+    @Test
+    void aLogOfADirectoryThatCannotBeOpenedIsLostOnceTheDirectoryIsRemoved() throws Exception {
+        createInSecondDirectory();
+        LogStore store = check(restartWithout("/b"), false);
+        store.recordBrokerEpoch(2);
+        store.closeCleanly(2);
+
+        assertThat(check(restart("/a"), true).lostLogs()).containsExactly(ABSENT);
+    }
+
+    @Test
+    void aNewTopicGetsALogBesideADirectoryThatCannotBeOpened() throws Exception {
+        LogStore store = check(restartWithout("/b"), false);
+
+        assertThat(store.create(new TopicPartition("new", 0), new Uuid(3, 3)).directory())
+                .isEqualTo(Path.of("/a/new-0"));
+        assertThat(store.create(ABSENT, new Uuid(2, 2)).directory()).isEqualTo(Path.of("/a/t-1"));
+    }
+
+    private void createInSecondDirectory() throws Exception {
         LogStore store = restart("/a", "/b");
         store.create(ABSENT, TOPIC, store.directories().getLast());
         store.closeCleanly(1);
+    }
+
+    /** Starts without the right to use a path. */
+    private LogStore restartWithout(String denied) throws Exception {
         Disk denying = (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class},
                 (_, method, arguments) -> {
-                    if (arguments != null && arguments[0] instanceof Path path && path.startsWith("/b/t-1"))
+                    if (arguments != null && arguments[0] instanceof Path path && path.startsWith(denied))
                         throw new AccessDeniedException(path.toString());
                     try {
                         return method.invoke(disk, arguments);

@@ -52,18 +52,21 @@ final class BrokerLogs {
 
     /** Returns the cluster id in the log directories, or an empty one if none of them has been used yet. */
     static String clusterId(NodeConfig config, NodeEnvironment environment) throws NodeStartException {
+        NodeStartException unreadable = null;
         for (Path directory : config.logDirs()) {
             try {
                 MetaProperties known = MetaProperties.read(environment.disk(), directory);
                 if (known != null)
                     return known.clusterId();
             } catch (IOException | CorruptStateFileException e) {
-                throw new NodeStartException(
-                        "Failed to identify the log directory %s: %s".formatted(directory,
-                                IoReason.of(e)),
-                        e);
+                unreadable = new NodeStartException(
+                        "Failed to identify the log directory %s: %s".formatted(directory, IoReason.of(e)), e);
+                if (e instanceof CorruptStateFileException)
+                    break;
             }
         }
+        if (unreadable != null)
+            throw unreadable;
         return "";
     }
 

@@ -291,9 +291,7 @@ final class ControllerSession {
     }
 
     private void register() {
-        call.send(
-                KafkaCall.REGISTRATION.request(broker.registration(clusterId, logDirectoryStatus.offline())),
-                REGISTRATION_TIMEOUT_MS,
+        call.send(KafkaCall.REGISTRATION.request(broker.registration(clusterId)), REGISTRATION_TIMEOUT_MS,
                 outcome -> {
                     switch (outcome) {
                         case Outcome.Answered<Message>(Message response) ->

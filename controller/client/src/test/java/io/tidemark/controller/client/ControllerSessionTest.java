@@ -1,5 +1,7 @@
 package io.tidemark.controller.client;
 
+import java.util.Set;
+import java.lang.reflect.Proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.Events;
@@ -45,6 +47,23 @@ class ControllerSessionTest {
         assertThat(registration.listeners().find("PLAINTEXT").host()).isEqualTo("broker");
         assertThat(registration.features().find(KnownFeatures.METADATA_VERSION).maxSupportedVersion())
                 .isEqualTo((short) 4);
+    }
+
+    @Test
+    void aFailedDirectoryIsRegisteredAndThenReportedAsOffline() {
+        LogDirectoryStatus failed = (LogDirectoryStatus) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {LogDirectoryStatus.class},
+                (_, method, arguments) -> method.getName().equals("offline")
+                        ? Set.of(SessionWorld.OTHER_DIRECTORY)
+                        : method.invoke(LogDirectoryStatus.NO_FAILURES, arguments));
+        world.shard.run(() -> world.client.watch(failed));
+        world.lead(1);
+
+        world.beginAndRun();
+
+        assertThat(lifecycle.registrations.getFirst().logDirs()).contains(SessionWorld.OTHER_DIRECTORY);
+        assertThat(lifecycle.heartbeats.getFirst().heartbeat().offlineLogDirs())
+                .containsExactly(SessionWorld.OTHER_DIRECTORY);
     }
 
     @Test

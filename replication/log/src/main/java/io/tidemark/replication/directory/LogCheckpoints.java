@@ -21,6 +21,7 @@ final class LogCheckpoints {
     private final Path directory;
     private final Map<TopicPartition, PartitionLog> logs;
     private final Checkpoint logStarts;
+    private final Checkpoint cleaned;
     private final List<Checkpoint> all;
 
     /**
@@ -28,15 +29,12 @@ final class LogCheckpoints {
      *
      * @param logs the directory's logs; logs that are added later are included
      */
-    LogCheckpoints(Disk disk, Path directory, Map<TopicPartition, PartitionLog> logs) throws IOException {
+    LogCheckpoints(Disk disk, Path directory, Map<TopicPartition, PartitionLog> logs) {
         this.disk = disk;
         this.directory = directory;
         this.logs = logs;
-        Checkpoint cleaned = new Checkpoint(file(disk, directory, OffsetCheckpoint.CLEANED_OFFSETS),
+        cleaned = new Checkpoint(file(disk, directory, OffsetCheckpoint.CLEANED_OFFSETS),
                 log -> log.cleanedUpTo() > 0 || log.config().compaction().isOn(), PartitionLog::cleanedUpTo);
-        // Only directories with compacted logs have this file.
-        if (!disk.exists(cleaned.file.path()))
-            cleaned.written = Map.of();
         logStarts = new Checkpoint(file(disk, directory, OffsetCheckpoint.LOG_START_OFFSETS), _ -> true,
                 PartitionLog::logStartOffset);
         all = List.of(
@@ -46,6 +44,12 @@ final class LogCheckpoints {
                 new Checkpoint(file(disk, directory, OffsetCheckpoint.HIGH_WATERMARKS), _ -> true,
                         PartitionLog::highWatermark),
                 cleaned);
+    }
+
+    /** Only directories with compacted logs have a checkpoint of cleaned offsets. Called before the first write. */
+    void findFiles() throws IOException {
+        if (!disk.exists(cleaned.file.path()))
+            cleaned.written = Map.of();
     }
 
     private static OffsetCheckpoint file(Disk disk, Path directory, String name) {

@@ -32,9 +32,6 @@ final class LogDirectories {
     private final LogStore.Setup setup;
     private final Map<Path, LogDirectory> opened = new LinkedHashMap<>();
 
-    /** The errors of directories that could not be opened. */
-    private final List<IOException> unopened = new ArrayList<>();
-
     /** The directory of each log that is being created. The lists are never modified. */
     private final AtomicReference<List<LogDirectory>> reserved = new AtomicReference<>(List.of());
 
@@ -49,31 +46,46 @@ final class LogDirectories {
 
     /** Opens the directories without their logs; refuses as {@link LogStore#open}. */
     void open(List<Path> paths, int nodeId, String clusterId) throws LogDirectoryRefusedException {
+        Map<Path, IOException> unopened = new LinkedHashMap<>();
         for (Path path : paths) {
             Uuid id = new Uuid(setup.randomness().nextLong(), setup.randomness().nextLong());
             try {
                 opened.put(path,
                         LogDirectory.open(setup.disk(), path, new MetaProperties(nodeId, clusterId, id)));
             } catch (IOException e) {
-                unopened.add(e);
-                LOG.error("Failed to open the log directory {}; skipping it: {}", path, e.toString());
+                unopened.put(path, e);
             }
         }
         if (opened.isEmpty()) {
             LogDirectoryRefusedException refused = new LogDirectoryRefusedException(
                     "None of the log directories " + paths + " works.");
-            unopened.forEach(refused::addSuppressed);
+            unopened.values().forEach(refused::addSuppressed);
             throw refused;
         }
+        OtherDirectoriesFile others = new OtherDirectoriesFile(setup.disk());
+        // Nothing shows which of the missing ids belongs to which directory, so each of them stands for all.
+        List<Uuid> missing = unopened.isEmpty() ? List.of() : others.missingFrom(all());
+        MetaProperties presumed = new MetaProperties(nodeId, clusterId,
+                missing.isEmpty() ? null : missing.getFirst(), missing.stream().skip(1).toList(), false);
+        unopened.forEach(
+                (path, cause) -> opened.put(path, LogDirectory.unopened(setup.disk(), path, presumed, cause)));
+        others.update(all());
     }
 
-    /** The directories that could be opened, including those that have failed since. */
+    /** All directories, including those that have failed or could not be opened. */
     Collection<LogDirectory> all() {
         return opened.values();
     }
 
     boolean areAllOnline() {
-        return unopened.isEmpty() && all().stream().allMatch(each -> each.failure() == null);
+        return all().stream().allMatch(each -> each.failure() == null);
+    }
+
+    /** The failed directory that is the most likely to have a log which no directory lists; null if all are online. */
+    @Nullable
+    LogDirectory suspect() {
+        return all().stream().filter(each -> each.failure() != null)
+                .min(Comparator.comparing(LogDirectory::listsItsLogs)).orElse(null);
     }
 
     void cordon(Set<Path> paths) {

@@ -35,7 +35,9 @@ public final class LogDirectory implements AutoCloseable {
     private final Disk disk;
     private final Path path;
     private final MetaProperties metaProperties;
-    private final Disk.Lock lock;
+
+    /** Null if the directory could not be opened. */
+    private final Disk.@Nullable Lock lock;
     private final PreviousRun previousRun;
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
     private final Map<TopicPartition, Path> unfinishedCopies = new ConcurrentHashMap<>();
@@ -58,20 +60,17 @@ public final class LogDirectory implements AutoCloseable {
     /** Whether the directory's lock is released, so that another process may use it. Guarded by the lock. */
     private boolean isClosed;
 
-    private LogDirectory(Disk disk, Path path, MetaProperties metaProperties, Disk.Lock lock,
-            PreviousRun previousRun) throws IOException {
+    private LogDirectory(Disk disk, Path path, MetaProperties metaProperties, Disk.@Nullable Lock lock,
+            PreviousRun previousRun, Map<TopicPartition, Long> lostLogs, boolean listsItsLogs) {
         this.disk = disk;
         this.path = path;
         this.metaProperties = metaProperties;
         this.lock = lock;
         this.previousRun = previousRun;
-        this.lost = new LostLogs(disk, path,
-                OffsetCheckpoint.readOrEmpty(disk, path.resolve(LostLogs.FILE_NAME)));
-        this.listsItsLogs = hasServed(disk, path)
-                && disk.exists(path.resolve(OffsetCheckpoint.HIGH_WATERMARKS));
+        this.lost = new LostLogs(disk, path, lostLogs);
+        this.listsItsLogs = listsItsLogs;
         this.checkpoints = new LogCheckpoints(disk, path, logs);
         this.newLogs = new NewLogsFile(disk, path);
-        previousRun.addCreated(newLogs.read());
         this.space = new DiskSpace(disk, path);
         this.removals = new DelayedRemovals(disk, path);
     }
@@ -113,11 +112,24 @@ public final class LogDirectory implements AutoCloseable {
         }
         try {
             MetaProperties found = MetaProperties.identify(disk, path, identity);
-            return new LogDirectory(disk, path, found, lock, PreviousRun.take(disk, path));
+            LogDirectory opened = new LogDirectory(disk, path, found, lock, PreviousRun.take(disk, path),
+                    OffsetCheckpoint.readOrEmpty(disk, path.resolve(LostLogs.FILE_NAME)),
+                    hasServed(disk, path) && disk.exists(path.resolve(OffsetCheckpoint.HIGH_WATERMARKS)));
+            opened.checkpoints.findFiles();
+            opened.previousRun.addCreated(opened.newLogs.read());
+            return opened;
         } catch (IOException | LogDirectoryRefusedException | RuntimeException e) {
             lock.close();
             throw e;
         }
+    }
+
+    /** Returns an offline directory in the place of one that could not be opened. Nothing is written to it. */
+    static LogDirectory unopened(Disk disk, Path path, MetaProperties presumed, IOException cause) {
+        LogDirectory directory = new LogDirectory(disk, path, presumed, null,
+                new PreviousRun(disk, path, null, CleanShutdownMarker.NO_EPOCH), Map.of(), false);
+        directory.fail(cause);
+        return directory;
     }
 
     public Path path() {
@@ -181,7 +193,8 @@ public final class LogDirectory implements AutoCloseable {
      * power failure. Blocks.
      */
     void deleteBrokerEpoch() throws IOException {
-        BrokerEpochMarker.delete(disk, path);
+        if (lock != null)
+            BrokerEpochMarker.delete(disk, path);
     }
 
     /** The error that has taken the directory offline, or null if it is online. */
@@ -415,7 +428,8 @@ public final class LogDirectory implements AutoCloseable {
         checkpointLock.lock();
         try {
             isClosed = true;
-            lock.close();
+            if (lock != null)
+                lock.close();
         } finally {
             checkpointLock.unlock();
         }

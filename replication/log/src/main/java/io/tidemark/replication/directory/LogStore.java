@@ -1,5 +1,6 @@
 package io.tidemark.replication.directory;
 
+import org.apache.kafka.common.TopicIdPartition;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
@@ -109,7 +110,7 @@ public final class LogStore implements AutoCloseable {
     }
 
     private void openLogs() {
-        List<LogDirectoryLoader> loaders = directories.all().stream()
+        List<LogDirectoryLoader> loaders = directories.all().stream().filter(each -> each.failure() == null)
                 .map(each -> new LogDirectoryLoader(setup, each)).toList();
         loaders.forEach(LogDirectoryLoader::run);
         LossDetection.checkAll(directories.all());
@@ -171,6 +172,22 @@ public final class LogStore implements AutoCloseable {
                 && directories.all().stream().allMatch(LogDirectory::listsItsLogs);
     }
 
+    /**
+     * Keeps a partition that should have a log offline if it may be in a failed directory: it is neither created nor
+     * lost then. Does not block.
+     *
+     * @return false if all directories are online, or a log of that name is open
+     */
+    public boolean presumeOffline(TopicIdPartition id) {
+        LogDirectory suspect = directories.suspect();
+        if (suspect == null || logs.containsKey(id.topicPartition()))
+            return false;
+        presumedTopics.put(id.topicPartition(), id.topicId());
+        directoryOf.putIfAbsent(id.topicPartition(), suspect);
+        moveCount.increment();
+        return true;
+    }
+
     /** Adds a partition without a log to the lost ones, since the metadata shows that it had one. Does not block. */
     public void addLostLog(TopicPartition partition) {
         for (LogDirectory each : directories.all())
@@ -222,7 +239,7 @@ public final class LogStore implements AutoCloseable {
 
     // ---- directories and logs
 
-    /** The directories that could be opened, including those that have failed since. */
+    /** All directories, including those that have failed or could not be opened. */
     public List<LogDirectory> directories() {
         return List.copyOf(directories.all());
     }

@@ -26,10 +26,9 @@ final class NewLogsFile {
     private final Path path;
     private boolean exists;
 
-    NewLogsFile(Disk disk, Path logDirectory) throws IOException {
+    NewLogsFile(Disk disk, Path logDirectory) {
         this.disk = disk;
         path = logDirectory.resolve(FILE_NAME);
-        exists = disk.exists(path);
     }
 
     void add(Collection<TopicPartition> partitions) throws IOException {
@@ -41,8 +40,9 @@ final class NewLogsFile {
         }
     }
 
-    /** Returns the listed partitions, without lines that a crash has torn. */
+    /** Returns the listed partitions, without lines that a crash has torn. Called before the first change. */
     List<TopicPartition> read() throws IOException {
+        exists = disk.exists(path);
         if (!exists)
             return List.of();
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {

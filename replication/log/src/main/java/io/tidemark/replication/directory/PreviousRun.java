@@ -7,7 +7,6 @@ import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,25 +27,26 @@ final class PreviousRun {
     private final Path path;
     private final boolean wasClean;
     private final long brokerEpoch;
-    private final Map<TopicPartition, CheckpointedOffsets> known;
+    private final Map<TopicPartition, CheckpointedOffsets> known = new ConcurrentHashMap<>();
     private final Map<TopicPartition, ClosedLogState> closed;
     private final Map<TopicPartition, CheckpointedOffsets> missing = new ConcurrentHashMap<>();
 
-    private PreviousRun(Disk disk, Path path) throws IOException {
+    /** @param shutdown null unless the process has shut down cleanly */
+    PreviousRun(Disk disk, Path path, @Nullable ClosedLogsFile shutdown, long brokerEpoch) {
         this.disk = disk;
         this.path = path;
-        ClosedLogsFile shutdown = readClosed();
         this.wasClean = shutdown != null;
         this.closed = new ConcurrentHashMap<>(shutdown == null ? Map.of() : shutdown.logs());
-        this.known = new ConcurrentHashMap<>(
-                readCheckpoints(wasClean && disk.exists(path.resolve(CleanShutdownMarker.FILE_NAME))));
-        this.brokerEpoch = shutdown == null ? BrokerEpochMarker.read(disk, path) : shutdown.brokerEpoch();
+        this.brokerEpoch = brokerEpoch;
     }
 
     /** Reads a locked directory, and deletes the evidence of a clean shutdown, which the first write outdates. Blocks. */
     static PreviousRun take(Disk disk, Path path) throws IOException {
         BrokerEpochMarker.warnOfUnknownMount(disk, path);
-        PreviousRun run = new PreviousRun(disk, path);
+        ClosedLogsFile shutdown = readClosed(disk, path);
+        PreviousRun run = new PreviousRun(disk, path, shutdown,
+                shutdown == null ? BrokerEpochMarker.read(disk, path) : shutdown.brokerEpoch());
+        run.readCheckpoints(run.wasClean && disk.exists(path.resolve(CleanShutdownMarker.FILE_NAME)));
         CleanShutdownMarker.delete(disk, path);
         ClosedLogsFile.delete(disk, path);
         return run;
@@ -56,7 +56,7 @@ final class PreviousRun {
      * Returns the state at a clean shutdown, or null if there was none. Without per-log states the logs' own files are
      * read.
      */
-    private @Nullable ClosedLogsFile readClosed() throws IOException {
+    private static @Nullable ClosedLogsFile readClosed(Disk disk, Path path) throws IOException {
         try {
             ClosedLogsFile closed = ClosedLogsFile.read(disk, path);
             if (closed != null)
@@ -69,13 +69,11 @@ final class PreviousRun {
         }
     }
 
-    private Map<TopicPartition, CheckpointedOffsets> readCheckpoints(boolean clean)
-            throws IOException {
+    private void readCheckpoints(boolean clean) throws IOException {
         Map<TopicPartition, Long> starts = read(OffsetCheckpoint.LOG_START_OFFSETS);
         Map<TopicPartition, Long> recovery = read(OffsetCheckpoint.RECOVERY_POINTS);
         Map<TopicPartition, Long> highWatermarks = read(OffsetCheckpoint.HIGH_WATERMARKS);
         Map<TopicPartition, Long> cleaned = read(OffsetCheckpoint.CLEANED_OFFSETS);
-        Map<TopicPartition, CheckpointedOffsets> known = new HashMap<>();
         for (Map<TopicPartition, Long> checkpoint : List.of(starts, recovery, highWatermarks, cleaned)) {
             for (TopicPartition partition : checkpoint.keySet()) {
                 known.computeIfAbsent(partition,
@@ -84,7 +82,6 @@ final class PreviousRun {
                                 cleaned.getOrDefault(p, 0L)));
             }
         }
-        return known;
     }
 
     private Map<TopicPartition, Long> read(String checkpoint) throws IOException {

@@ -396,7 +396,7 @@ class LogStoreTest {
     void aDirectoryThatCannotBeOpenedLeavesTheOthersAlone() throws Exception {
         Files.createFile(root.resolve("b"));
         try (LogStore store = open("a", "b")) {
-            assertThat(store.directories()).hasSize(1);
+            assertThat(store.directories()).map(each -> each.failure() == null).containsExactly(true, false);
             append(store.create(new TopicPartition("t", 0), TOPIC_ID), "x");
         }
         assertThatThrownBy(() -> open("b")).isInstanceOf(LogDirectoryRefusedException.class)

@@ -179,13 +179,14 @@ class LogDiskFailureTest {
     }
 
     @Test
-    void aDeadDirectoryIsLeftOutAndTheOthersOpen() throws Exception {
+    void aDeadDirectoryIsOfflineAndTheOthersOpen() throws Exception {
         createAll();
         appendSome(log(ON_B), ON_B);
         store.close();
         disk.faults().failUnder(A);
         store = open();
-        assertThat(store.directories()).hasSize(1);
+        assertThat(store.directories()).filteredOn(each -> each.failure() != null).map(each -> each.path())
+                .containsExactly(A);
         assertThat(store.partitions()).containsExactly(ON_B);
         wholeBatchesOf(ON_B, log(ON_B).logEndOffset());
     }

@@ -1,12 +1,12 @@
 package io.tidemark.broker.replica;
 
-import org.apache.kafka.common.TopicIdPartition;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.replication.directory.LogStore;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,9 +1,9 @@
 package io.tidemark.broker.replica;
 
-import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.DeletionsImage;
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.PastDeletion;
 import io.tidemark.common.metadata.record.TopicHistory;

@@ -1,8 +1,5 @@
 package io.tidemark.broker.replica;
 
-import io.tidemark.replication.directory.LogDirectory;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +8,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.port.Disk;
+import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
@@ -30,6 +28,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker starts, and could be elected for two partitions: it has a log of one of them. */
 class AbsentLogsTest {

@@ -60,7 +60,8 @@ final class BrokerLogs {
                     return known.clusterId();
             } catch (IOException | CorruptStateFileException e) {
                 unreadable = new NodeStartException(
-                        "Failed to identify the log directory %s: %s".formatted(directory, IoReason.of(e)), e);
+                        "Failed to identify the log directory %s: %s".formatted(directory, IoReason.of(e)),
+                        e);
                 if (e instanceof CorruptStateFileException)
                     break;
             }

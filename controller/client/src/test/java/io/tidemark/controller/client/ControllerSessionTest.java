@@ -1,7 +1,5 @@
 package io.tidemark.controller.client;
 
-import java.util.Set;
-import java.lang.reflect.Proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.Events;
@@ -10,7 +8,9 @@ import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.VoterAddress;
 import io.tidemark.controller.client.ScriptedLifecycle.ReceivedHeartbeat;
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;

@@ -68,7 +68,8 @@ final class LogDirectories {
         MetaProperties presumed = new MetaProperties(nodeId, clusterId,
                 missing.isEmpty() ? null : missing.getFirst(), missing.stream().skip(1).toList(), false);
         unopened.forEach(
-                (path, cause) -> opened.put(path, LogDirectory.unopened(setup.disk(), path, presumed, cause)));
+                (path, cause) -> opened.put(path,
+                        LogDirectory.unopened(setup.disk(), path, presumed, cause)));
         others.update(all());
     }
 

@@ -1,8 +1,8 @@
 package io.tidemark.replication.directory;
 
+import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
-import io.tidemark.common.port.Disk;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.replication.request.PartitionFetch;
-import io.tidemark.replication.request.FetchReader;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;

@@ -1,6 +1,7 @@
 package io.tidemark.broker.telemetry;
 
 import com.google.re2j.PatternSyntaxException;
+import io.tidemark.common.text.MeteredText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -68,46 +69,15 @@ final class BacktrackingPattern {
      * @throws PatternSyntaxException if the expression is too complex for this text
      */
     boolean matches(String text) {
+        int[] reads = {0};
+        CharSequence metered = new MeteredText(text, () -> {
+            if (++reads[0] > MAX_READS)
+                throw new PatternSyntaxException("too much backtracking");
+        });
         try {
-            return pattern.matcher(new CountedText(text)).useTransparentBounds(true).matches();
+            return pattern.matcher(metered).useTransparentBounds(true).matches();
         } catch (StackOverflowError tooDeep) {
             throw new PatternSyntaxException("too much recursion");
-        }
-    }
-
-    private static final class CountedText implements CharSequence {
-        private final String text;
-        private int reads;
-
-        CountedText(String text) {
-            this.text = text;
-        }
-
-        @Override
-        public int length() {
-            countRead();
-            return text.length();
-        }
-
-        @Override
-        public char charAt(int index) {
-            countRead();
-            return text.charAt(index);
-        }
-
-        private void countRead() {
-            if (++reads > MAX_READS)
-                throw new PatternSyntaxException("too much backtracking");
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.substring(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
         }
     }
 }

@@ -5,7 +5,6 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.record.KeptReplicasSuspected;
 import io.tidemark.controller.decision.CordonedBrokers;
 import java.util.HashSet;
@@ -56,7 +55,7 @@ final class KeptCopies {
     private Set<Integer> bestCopies(KeptTopic topic, PartitionImage partition) {
         Set<Integer> present = new HashSet<>(partition.replicas().toList());
         present.removeIf(
-                id -> !registered.contains(id) || partition.directory(id).equals(ReplicaDirectories.LOST));
+                id -> !registered.contains(id) || partition.isLost(id));
         List<KeptReplicasSuspected> suspicions = topic.event().getSuspicionsList();
         suspicions.stream().filter(KeptReplicasSuspected::getLost)
                 .forEach(each -> present.remove(each.getBrokerId()));

@@ -152,14 +152,10 @@ final class DirectoryAssignmentReporter {
         if (known == null || !known.replicas().contains(brokerId))
             return false;
         boolean isLastCandidate = known.replicas().stream()
-                .allMatch(id -> id == brokerId || isLost(known, id));
+                .allMatch(id -> id == brokerId || known.isLost(id));
         if (isLastCandidate && status.isShortened(partition))
             return false;
-        return known.isLeaderCandidate(brokerId) || !isLost(known, brokerId);
-    }
-
-    private static boolean isLost(PartitionImage partition, int replica) {
-        return partition.directory(replica).equals(ReplicaDirectories.LOST);
+        return known.isLeaderCandidate(brokerId) || !known.isLost(brokerId);
     }
 
     /**
@@ -243,7 +239,7 @@ final class DirectoryAssignmentReporter {
     private boolean isMissing(ClusterImage image, TopicPartition partition, Uuid directory) {
         PartitionImage known = find(image, partition);
         return known != null && known.replicas().contains(brokerId)
-                && !known.directory(brokerId).equals(ReplicaDirectories.LOST)
+                && !known.isLost(brokerId)
                 && !known.directory(brokerId).equals(directory);
     }
 

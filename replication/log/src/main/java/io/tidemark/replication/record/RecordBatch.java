@@ -2,6 +2,8 @@ package io.tidemark.replication.record;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 
 /**
  * A view of one record batch (magic 2, KIP-98) in a buffer: the format is the same on the wire, in memory and on disk.
@@ -320,5 +322,13 @@ public final class RecordBatch {
     public String toString() {
         return "batch of " + recordCount() + " records at offset " + baseOffset() + ", " + sizeInBytes()
                 + " bytes";
+    }
+
+    /** Returns a batch without records, which takes up a range of offsets. */
+    public static ByteBuffer withoutRecords(long baseOffset, long lastOffset, int leaderEpoch) {
+        ByteBuffer empty = ByteBuffer.allocate(HEADER_BYTES);
+        DefaultRecordBatch.writeEmptyHeader(empty, MAGIC, NO_PRODUCER_ID, (short) -1, NO_SEQUENCE, baseOffset,
+                lastOffset, leaderEpoch, TimestampType.CREATE_TIME, NO_TIMESTAMP, false, false);
+        return empty.flip();
     }
 }

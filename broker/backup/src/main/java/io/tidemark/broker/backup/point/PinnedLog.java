@@ -25,8 +25,6 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 
 /** A log that this broker leads, with the pin that keeps it as it was at its mark. Safe on any thread. */
 record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
@@ -123,11 +121,8 @@ record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
 
     /** Kafka may have compacted the last batch of an adopted log away; a restored log must still end at that offset. */
     private ByteBuffer emptyBatch() {
-        ByteBuffer empty = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
-        DefaultRecordBatch.writeEmptyHeader(empty, RecordBatch.MAGIC, RecordBatch.NO_PRODUCER_ID, (short) -1,
-                RecordBatch.NO_SEQUENCE, mark.endOffset() - 1, mark.endOffset() - 1, PartitionFetch.NO_EPOCH,
-                TimestampType.CREATE_TIME, RecordBatch.NO_TIMESTAMP, false, false);
-        return empty.flip();
+        return RecordBatch.withoutRecords(mark.endOffset() - 1, mark.endOffset() - 1,
+                PartitionFetch.NO_EPOCH);
     }
 
     private static void release(LogRead read) {

@@ -152,6 +152,6 @@ final class RecordLoader implements IntactBlocks.ExtentSink {
     /** Lets the log end at an offset, so that a later run continues there, and no new record gets a lost one's offset. */
     private void fillUpTo(long endOffset, int leaderEpoch) throws IOException {
         if (log.nextOffset() < endOffset)
-            log.append(SyntheticBatches.filler(endOffset - 1, leaderEpoch));
+            log.append(RecordBatch.withoutRecords(endOffset - 1, endOffset - 1, leaderEpoch));
     }
 }

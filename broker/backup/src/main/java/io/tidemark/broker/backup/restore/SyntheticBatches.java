@@ -5,24 +5,13 @@ import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** The batches that a restore writes in place of saved ones. */
 final class SyntheticBatches {
     private SyntheticBatches() {}
-
-    /** Returns a batch without records, with which a log ends after an offset. */
-    static ByteBuffer filler(long offset, int leaderEpoch) {
-        ByteBuffer empty = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
-        DefaultRecordBatch.writeEmptyHeader(empty, RecordBatch.MAGIC, RecordBatch.NO_PRODUCER_ID, (short) -1,
-                RecordBatch.NO_SEQUENCE, offset, offset, leaderEpoch, TimestampType.CREATE_TIME,
-                RecordBatch.NO_TIMESTAMP, false, false);
-        return empty.flip();
-    }
 
     /** Returns an abort marker for each transaction, with consecutive offsets. */
     static ByteBuffer aborts(List<RestoredLog.UnendedTransaction> transactions, long offset, int leaderEpoch,

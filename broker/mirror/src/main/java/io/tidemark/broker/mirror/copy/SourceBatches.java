@@ -3,8 +3,6 @@ package io.tidemark.broker.mirror.copy;
 import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 
 /** The whole batches that a fetch has returned for one partition, up to the source's high watermark. */
 final class SourceBatches {
@@ -30,12 +28,9 @@ final class SourceBatches {
 
     /** Returns these ends with one batch without records, which covers the offsets up to the high watermark. */
     SourceBatches withEmptyBatch(long baseOffset, int leaderEpoch) {
-        ByteBuffer empty = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
-        DefaultRecordBatch.writeEmptyHeader(empty, RecordBatch.MAGIC, RecordBatch.NO_PRODUCER_ID, (short) -1,
-                RecordBatch.NO_SEQUENCE, baseOffset,
-                baseOffset + Math.min(highWatermark - 1 - baseOffset, Integer.MAX_VALUE - 1),
-                leaderEpoch, TimestampType.CREATE_TIME, RecordBatch.NO_TIMESTAMP, false, false);
-        return new SourceBatches(empty.flip(), logStartOffset, highWatermark);
+        long lastOffset = baseOffset + Math.min(highWatermark - 1 - baseOffset, Integer.MAX_VALUE - 1);
+        return new SourceBatches(RecordBatch.withoutRecords(baseOffset, lastOffset, leaderEpoch),
+                logStartOffset, highWatermark);
     }
 
     private boolean isWellFormed(int at) {

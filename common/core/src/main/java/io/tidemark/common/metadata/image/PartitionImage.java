@@ -172,6 +172,11 @@ public final class PartitionImage {
                 || lastKnownLeader() == brokerId;
     }
 
+    /** Whether a broker's replica has lost its log, and has not been in sync since. */
+    public boolean isLost(int brokerId) {
+        return directory(brokerId).equals(ReplicaDirectories.LOST);
+    }
+
     /** Whether a broker's replica has unrepaired damage below the high watermark. */
     public boolean isDamaged(int brokerId) {
         return !directories.isUnknown() && directory(brokerId).equals(ReplicaDirectories.DAMAGED);

@@ -4,6 +4,7 @@ import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.bounded.StepBudget;
 import io.tidemark.common.text.ClientPattern;
+import io.tidemark.common.text.MeteredText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -47,7 +48,8 @@ final class MeteredPattern {
 
     boolean isFoundIn(String text, StepBudget budget) {
         try {
-            return pattern.matcher(new MeteredText(text, budget, stepsPerAccess)).useTransparentBounds(true)
+            return pattern.matcher(new MeteredText(text, () -> budget.spend(stepsPerAccess)))
+                    .useTransparentBounds(true)
                     .find();
         } catch (StackOverflowError overflow) {
             return isFoundByRe2(text, budget, overflow);
@@ -90,30 +92,5 @@ final class MeteredPattern {
 
     private static InvalidSchemaException invalid(String source, String cause) {
         return new InvalidSchemaException("Invalid pattern '" + JsonTrees.excerpt(source) + "': " + cause);
-    }
-
-    private record MeteredText(String text, StepBudget budget, int steps) implements CharSequence {
-
-        @Override
-        public int length() {
-            budget.spend(steps);
-            return text.length();
-        }
-
-        @Override
-        public char charAt(int index) {
-            budget.spend(steps);
-            return text.charAt(index);
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.substring(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
-        }
     }
 }

@@ -108,7 +108,7 @@ public final class AssignReplicasToDirs
             if (isUnmarked && !ReplicaDirectories.isRoomMark(was.directory(brokerId)))
                 return Errors.NONE;
             if (ReplicaDirectories.isMark(directory)
-                    && was.directory(brokerId).equals(ReplicaDirectories.LOST))
+                    && was.isLost(brokerId))
                 return Errors.NONE; // The whole log is copied again.
             Optional<MetadataRecord> event = directory.equals(ReplicaDirectories.LOST)
                     ? giveUp(topic, partition, was)

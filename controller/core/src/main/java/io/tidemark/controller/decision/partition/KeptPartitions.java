@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
@@ -60,11 +59,10 @@ public final class KeptPartitions {
     /** Whether the first election after a recovery of the quorum only waits for running brokers to report their logs. */
     public static boolean isAboutToElect(ClusterImage image, PartitionImage partition,
             DecisionContext context) {
-        IntPredicate isLost = id -> partition.directory(id).equals(ReplicaDirectories.LOST);
-        return partition.isLastLeaderUnknown() && !partition.replicas().stream().allMatch(isLost)
+        return partition.isLastLeaderUnknown() && !partition.replicas().stream().allMatch(partition::isLost)
                 && partition.replicas().stream().allMatch(
                         id -> context.mayLead(image, id)
-                                || (isLost.test(id) && image.brokers().broker(id) == null));
+                                || (partition.isLost(id) && image.brokers().broker(id) == null));
     }
 
     private static PartitionChangeBuilder withoutSuspects(KeptTopic kept, int number) {

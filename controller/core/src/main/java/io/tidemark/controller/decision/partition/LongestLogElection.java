@@ -4,7 +4,6 @@ import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.controller.call.EpochEnd;
 import io.tidemark.controller.call.LogEnd;
 import io.tidemark.controller.decision.ReportedLogEnds;
@@ -52,7 +51,7 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
      */
     int afterRecovery(PartitionImage was, BrokerIds replicas, boolean isForced) {
         int[] awaited = replicas.stream().filter(id -> isForced ? eligibility.mayLead(was, id)
-                : !isLost(was, id) || image.brokers().broker(id) != null).toArray();
+                : !was.isLost(id) || image.brokers().broker(id) != null).toArray();
         List<LogEnd> logs = IntStream.of(awaited).mapToObj(this::endOf).filter(Objects::nonNull).toList();
         if (logs.size() < awaited.length) {
             reports.awaitAll(election);
@@ -61,7 +60,7 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         // The recovery has not seen such a log. A leader of this epoch could not append to it, or would truncate it.
         if (logs.stream().anyMatch(each -> lastEpoch(each) >= was.leaderEpoch()))
             return NO_LEADER;
-        if (!isForced && replicas.stream().allMatch(id -> isLost(was, id)))
+        if (!isForced && replicas.stream().allMatch(id -> was.isLost(id)))
             return NO_LEADER;
         List<LogEnd> best = RecoveredLogs.mostComplete(logs);
         return IntStream.of(awaited).filter(id -> best.contains(endOf(id)) && eligibility.mayLead(was, id))
@@ -80,7 +79,7 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         LogEnd best = own;
         for (int id : replicas.toArray()) {
             LogEnd end = endOf(id);
-            if (end != null && !isLost(was, id) && eligibility.mayLead(was, id) && continues(end, own)
+            if (end != null && !was.isLost(id) && eligibility.mayLead(was, id) && continues(end, own)
                     && BY_LENGTH.compare(end, best) > 0) {
                 found = id;
                 best = end;
@@ -91,7 +90,7 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
 
     /** Returns whether a replica has not reported yet, or has a longer log and may not lead yet. */
     private boolean mayBeLonger(PartitionImage was, int id, LogEnd own, LogEnd best) {
-        if (isLost(was, id))
+        if (was.isLost(id))
             return false;
         LogEnd end = endOf(id);
         return end == null ? mayReport(id) : continues(end, own) && BY_LENGTH.compare(end, best) > 0;
@@ -110,10 +109,6 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
 
     private static int lastEpoch(LogEnd log) {
         return log.getEpochsCount() == 0 ? -1 : log.getEpochs(0).getLeaderEpoch();
-    }
-
-    private static boolean isLost(PartitionImage was, int id) {
-        return was.directory(id).equals(ReplicaDirectories.LOST);
     }
 
     private @Nullable LogEnd endOf(int id) {

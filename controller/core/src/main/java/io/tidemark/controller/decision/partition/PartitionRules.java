@@ -2,7 +2,6 @@ package io.tidemark.controller.decision.partition;
 
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.image.ReplicaFitness;
 
 /**
@@ -109,7 +108,7 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
     private int leaderAtAnyPrice(PartitionImage was, RequestedChange requested, BrokerIds replicas) {
         BrokerIds left = requested.lostLog() ? replicas.minus(requested.uncleanReplica()) : replicas;
         for (int i = 0; i < replicas.size(); i++) {
-            if (was.directory(replicas.get(i)).equals(ReplicaDirectories.LOST))
+            if (was.isLost(replicas.get(i)))
                 left = left.minus(replicas.get(i));
         }
         int leader = firstThatMayLead(was, left);

@@ -24,7 +24,6 @@ public final class PreferredLeaderSweep implements Sweep {
     private PartitionWalk moving = new PartitionWalk();
     /** Empty before the first step. */
     private Set<Integer> outOfBalance = Set.of();
-    private int moved;
     private boolean done;
 
     public PreferredLeaderSweep() {
@@ -46,7 +45,6 @@ public final class PreferredLeaderSweep implements Sweep {
         PartitionDecisions partitions = new PartitionDecisions(image, context);
         List<MetadataRecord> records = moving.step(image.topics(), context,
                 (topic, partition, was) -> visit(partitions, topic, partition, was));
-        moved += records.size();
         done = moving.isAtEnd();
         return records;
     }
@@ -74,11 +72,6 @@ public final class PreferredLeaderSweep implements Sweep {
         return canMove
                 ? partitions.record(topic, partition, was, RequestedChange.none(was).withPreferredLeader())
                 : null;
-    }
-
-    /** Returns how many leaders were moved. */
-    public int moved() {
-        return moved;
     }
 
     @Override

@@ -90,9 +90,7 @@ class ReturningBrokerSweepsTest {
             cluster.partition("a", "1 2 3 / isr 1 2 3 / leader 1");
         cluster.partition("a", "1 2 3 / isr 1 2 3 / leader 2");
         cluster.partition("a", "1 2 3 / isr 2 3 / leader 2");
-        PreferredLeaderSweep sweep = new PreferredLeaderSweep();
-        cluster.run(sweep);
-        assertThat(sweep.moved()).isEqualTo(1);
+        assertThat(cluster.run(new PreferredLeaderSweep())).isEqualTo(1);
         assertThat(cluster.describe("a", 7)).isEqualTo("1 2 3 / isr 1 2 3 / leader 1");
         assertThat(cluster.get("a", 7).leaderEpoch()).isEqualTo(1);
         assertThat(cluster.describe("a", 8)).isEqualTo("1 2 3 / isr 2 3 / leader 2");
@@ -105,14 +103,10 @@ class ReturningBrokerSweepsTest {
         for (int i = 0; i < 9; i++)
             cluster.partition("a", "1 2 3 / isr 1 2 3 / leader 1");
         cluster.partition("a", "1 2 3 / isr 1 2 3 / leader 2"); // a tenth, and the limit must be exceeded
-        PreferredLeaderSweep sweep = new PreferredLeaderSweep();
-        cluster.run(sweep);
-        assertThat(sweep.moved()).isEqualTo(0);
+        assertThat(cluster.run(new PreferredLeaderSweep())).isEqualTo(0);
 
         cluster.nodeConfig = TestCluster.DEFAULTS;
-        sweep = new PreferredLeaderSweep();
-        cluster.run(sweep);
-        assertThat(sweep.moved()).isEqualTo(1);
+        assertThat(cluster.run(new PreferredLeaderSweep())).isEqualTo(1);
     }
 
     @Test
@@ -122,9 +116,7 @@ class ReturningBrokerSweepsTest {
         cluster.partition("a", "3 2 1 / isr 1 2 3 / leader 2");
         cluster.shutDown(1);
         cluster.leaving.add(3);
-        PreferredLeaderSweep sweep = new PreferredLeaderSweep();
-        cluster.run(sweep);
-        assertThat(sweep.moved()).isEqualTo(0);
+        assertThat(cluster.run(new PreferredLeaderSweep())).isEqualTo(0);
     }
 
     @Test

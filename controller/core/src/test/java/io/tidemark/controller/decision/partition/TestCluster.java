@@ -153,13 +153,15 @@ final class TestCluster {
         return ids.stream().mapToObj(Integer::toString).collect(Collectors.joining(" "));
     }
 
-    /** Steps it to its end. */
-    void run(Sweep sweep) {
+    /** Steps it to its end. Returns the number of its records. */
+    int run(Sweep sweep) {
+        int records = 0;
         for (int steps = 0; !sweep.isDone(); steps++) {
             if (steps > 1000)
                 throw new AssertionError(sweep + " does not end");
-            step(sweep);
+            records += step(sweep).size();
         }
+        return records;
     }
 
     List<MetadataRecord> step(Sweep sweep) {

@@ -42,6 +42,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,21 +56,26 @@ class ReplicaHostTest {
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedDisk disk = new SimulatedDisk(1);
-    private final LogStore store;
-    private final ReplicaHost host;
+    private LogStore store;
+    private ReplicaHost host;
     private ClusterImage image = ClusterImage.EMPTY;
 
-    ReplicaHostTest() throws LogDirectoryRefusedException {
+    @BeforeEach
+    void startWithOneDirectory() throws LogDirectoryRefusedException {
+        start(DATA);
+    }
+
+    private void start(Path... directories) throws LogDirectoryRefusedException {
         FailingFaultHandler faults = new FailingFaultHandler();
         SeededRandomness random = new SeededRandomness(1);
         LogEnvironment owner = new LogEnvironment(disk, scheduler.clock(), random, faults, 10);
         store = LogStore.open(new LogStore.Setup(disk, scheduler.clock(), random, faults, _ -> owner,
-                _ -> LogConfig.DEFAULT, 1), List.of(DATA), SELF, "cluster");
+                _ -> LogConfig.DEFAULT, 1), List.of(directories), SELF, "cluster");
         store.create(new TopicPartition("orders", 0), FOUND);
         NodeConfig node = NodeConfigs.of("process.roles=broker", "node.id=" + SELF,
                 "listeners=PLAINTEXT://broker:9092",
                 "controller.quorum.voters=9@controller:9093", "controller.listener.names=CONTROLLER");
-        SimulatedProcess process = scheduler.process("broker");
+        SimulatedProcess process = scheduler.process("broker with " + List.of(directories));
         host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")),
                 new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 10, 1), scheduler.clock(), faults,
@@ -175,6 +181,24 @@ class ReplicaHostTest {
         disk.flipBit(DATA.resolve(logs().getFirst()).resolve("00000000000000000000.log"), 8 * 1_100_000);
         apply(Events.topicUndeleted(FOUND, "orders", 2));
         assertThat(hosted()).map(each -> each.log().recoveryPoint()).containsExactly(4L);
+    }
+
+    @Test
+    void anUndeletedLogThatMayBeInAFailedDirectoryIsNeitherLostNorReplaced() throws Exception {
+        Path failed = Path.of("/failed");
+        store.close();
+        disk.faults().failUnder(failed);
+        start(DATA, failed);
+        keepDeletedTopics();
+        Uuid other = new Uuid(1, 3);
+        apply(Events.topic(other, "other"), partition(other), Events.topicKept(other, 1));
+        register();
+
+        apply(Events.topicUndeleted(other, "other", 2));
+
+        assertThat(store.lostLogs()).isEmpty();
+        assertThat(logs()).containsExactly("orders-0");
+        assertThat(store.directoryOf(new TopicPartition("other", 0))).isSameAs(store.directories().getLast());
     }
 
     @Test

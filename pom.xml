@@ -44,6 +44,7 @@
     <module>broker/catalog</module>
     <module>broker/search</module>
     <module>broker/console</module>
+    <module>broker/rest</module>
     <module>broker/server</module>
     <module>cli/commands</module>
     <module>cli/verify</module>

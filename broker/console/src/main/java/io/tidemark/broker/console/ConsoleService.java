@@ -2,7 +2,7 @@ package io.tidemark.broker.console;
 
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.console.link.DelegationHandler;
-import io.tidemark.broker.console.link.LinkEnvironment;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.console.login.ConsoleLogins;
 import io.tidemark.broker.console.login.OidcFlow;
 import io.tidemark.broker.console.login.OidcProvider;

@@ -1,27 +1,38 @@
 package io.tidemark.broker.http;
 
+import java.util.function.BiFunction;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * A request whose body may now be read.
- *
- * @param serve is called with the body, on the event loop
- */
-public record AdmittedRequest(int maxBodyBytes, Function<String, CompletableFuture<HttpReply>> serve) {
-    /** Too little to take any of the memory that the bodies of users share. */
-    private static final int MAX_STRANGER_BYTES = HttpLimits.CHUNK_BYTES / 2;
+/** A request whose body may now be read. Its function is called with the body, on the event loop. */
+public sealed interface AdmittedRequest {
+    int maxBodyBytes();
 
-    public static AdmittedRequest ofUser(Function<String, CompletableFuture<HttpReply>> serve) {
-        return new AdmittedRequest(HttpLimits.MAX_BODY_BYTES, serve);
+    record OfText(int maxBodyBytes, Function<String, CompletableFuture<HttpReply>> serve)
+            implements AdmittedRequest {
+        /** Too little to take any of the memory that the bodies of users share. */
+        private static final int MAX_STRANGER_BYTES = HttpLimits.CHUNK_BYTES / 2;
+    }
+
+    /** @param serve gets what a {@link RecordCall} has */
+    record OfRecords(BiFunction<byte[], CompletableFuture<Void>, CompletableFuture<HttpReply>> serve)
+            implements AdmittedRequest {
+        @Override
+        public int maxBodyBytes() {
+            return HttpLimits.MAX_BODY_BYTES;
+        }
+    }
+
+    static AdmittedRequest ofUser(Function<String, CompletableFuture<HttpReply>> serve) {
+        return new OfText(HttpLimits.MAX_BODY_BYTES, serve);
     }
 
     /** Admits a client that has not logged in. */
-    public static AdmittedRequest ofStranger(Function<String, CompletableFuture<HttpReply>> serve) {
-        return new AdmittedRequest(MAX_STRANGER_BYTES, serve);
+    static AdmittedRequest ofStranger(Function<String, CompletableFuture<HttpReply>> serve) {
+        return new OfText(OfText.MAX_STRANGER_BYTES, serve);
     }
 
-    public static AdmittedRequest answered(HttpReply reply) {
+    static AdmittedRequest answered(HttpReply reply) {
         return ofStranger(_ -> CompletableFuture.completedFuture(reply));
     }
 }

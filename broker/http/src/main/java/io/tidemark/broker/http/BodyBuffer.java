@@ -24,9 +24,15 @@ final class BodyBuffer {
     private byte[] bytes = EMPTY;
     private int length;
     private long countedBytes;
+    private long reservedBytes;
 
     BodyBuffer(MemoryBudget budget) {
         this.budget = budget;
+    }
+
+    /** Leaves a part of the budget to others: a half while a request is read, and a quarter for its reply. */
+    void reserveForOthers(boolean isForRecords) {
+        reservedBytes = isForRecords ? budget.limitBytes() / 2 : 0;
     }
 
     void append(ByteBuf content) throws HttpRefusal {
@@ -34,7 +40,7 @@ final class BodyBuffer {
         if (end > HttpLimits.MAX_BODY_BYTES)
             throw HttpRefusal.bodyTooLarge();
         int heapBytes = HEAP_PER_BYTE * end;
-        if (heapBytes > HttpLimits.CHUNK_BYTES && !budget.admits(heapBytes - countedBytes))
+        if (heapBytes > HttpLimits.CHUNK_BYTES && !budget.admits(reservedBytes + heapBytes - countedBytes))
             throw HttpRefusal.noMemory();
         count(heapBytes);
         if (end > bytes.length)
@@ -60,11 +66,19 @@ final class BodyBuffer {
         return text;
     }
 
+    /** Returns the request's body as it was sent. It stays counted until the reply replaces it. */
+    byte[] takeBytes() {
+        byte[] taken = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+        bytes = EMPTY;
+        length = 0;
+        return taken;
+    }
+
     /** Counts a reply instead of the request. It exists already, so it is admitted unless the budget is used up. */
-    boolean tryHold(HttpReply reply) {
+    boolean tryHold(ByteBuffer reply) {
         release();
-        int size = reply.body().remaining();
-        if (size > HttpLimits.CHUNK_BYTES && !budget.admits(1))
+        int size = reply.remaining();
+        if (size > HttpLimits.CHUNK_BYTES && !budget.admits(reservedBytes / 2 + 1))
             return false;
         count(size);
         return true;

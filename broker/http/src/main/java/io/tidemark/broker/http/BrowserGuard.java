@@ -1,5 +1,7 @@
 package io.tidemark.broker.http;
 
+import java.util.Optional;
+
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
@@ -37,13 +39,27 @@ final class BrowserGuard {
         String authority = headers.getOrDefault("host", "");
         if (checksHost && !isKnown(hostOf(authority)) && mayBeFromPage(headers))
             throw refusal("Host");
-        String origin = headers.get("origin");
-        // A proxy may have rewritten Host; then only the browser can compare the two.
-        if (origin == null || "same-origin".equals(headers.get("sec-fetch-site")))
-            return;
-        String page = SCHEME.matcher(origin).replaceFirst("");
-        if (!page.equalsIgnoreCase(authority) && !allowed.contains(hostOf(page)))
+        if (foreignPage(headers).filter(page -> !allowed.contains(hostOf(page))).isPresent())
             throw refusal("Origin");
+    }
+
+    /** Checks a request for records whose origin, if it has one, is not listed. */
+    void checkRecords(Map<String, String> headers) throws HttpRefusal {
+        if (foreignPage(headers).isPresent())
+            throw new HttpRefusal(HttpResponseStatus.FORBIDDEN,
+                    "The header Origin names another site. To allow it, add it to http.records.allowed.origins.");
+        // A page can forge User-Agent, and sends no Origin with a GET to its own name.
+        if (checksHost && !isKnown(hostOf(headers.getOrDefault("host", ""))))
+            throw refusal("Host");
+    }
+
+    /** Returns the host and port of the page that has sent a request, unless it is of the same origin. */
+    private static Optional<String> foreignPage(Map<String, String> headers) {
+        // A proxy may have rewritten Host; then only the browser can compare the two.
+        return Optional.ofNullable(headers.get("origin"))
+                .filter(_ -> !"same-origin".equals(headers.get("sec-fetch-site")))
+                .map(origin -> SCHEME.matcher(origin).replaceFirst(""))
+                .filter(page -> !page.equalsIgnoreCase(headers.getOrDefault("host", "")));
     }
 
     /** Checks a request for a page more strictly: a page can forge User-Agent, and cookies go to all ports of a host. */

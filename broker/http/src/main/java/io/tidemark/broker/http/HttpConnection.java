@@ -1,5 +1,7 @@
 package io.tidemark.broker.http;
 
+import org.jspecify.annotations.Nullable;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -50,7 +52,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         /** Returns the reply to a refused request, given the latest head that was valid. */
         HttpReply refusal(Optional<RequestHead> head, int status, String message);
 
-        void addHeaders(int status, HttpHeaders headers);
+        void addHeaders(Optional<RequestHead> head, int status, HttpHeaders headers);
     }
 
     private sealed interface State {
@@ -79,6 +81,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean isHeadRequest;
     /** Whether the current request has arrived to its end. */
     private boolean isReceived;
+    private boolean isForRecords;
+    /** Tells the latest call for records to stop waiting. */
+    private CompletableFuture<Void> interrupted = new CompletableFuture<>();
     private long receivedBytes;
     private Charset declaredCharset = StandardCharsets.UTF_8;
     private Optional<RequestHead> head = Optional.empty();
@@ -151,10 +156,25 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void onAdmitted(HttpRequest request, AdmittedRequest admitted) {
-        if (isReceived) {
-            call(admitted, "");
-            return;
+        try {
+            countRecords(admitted instanceof AdmittedRequest.OfRecords);
+            if (isReceived)
+                call(admitted);
+            else
+                receive(request, admitted);
+        } catch (HttpRefusal refusal) {
+            refuse(refusal);
         }
+    }
+
+    private void countRecords(boolean asksForRecords) throws HttpRefusal {
+        if (asksForRecords && !isForRecords)
+            server.useForRecords();
+        isForRecords |= asksForRecords;
+        body.reserveForOthers(asksForRecords);
+    }
+
+    private void receive(HttpRequest request, AdmittedRequest admitted) {
         if (HttpUtil.is100ContinueExpected(request))
             channel.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -170,12 +190,19 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         body.append(content.content());
         isReceived = content instanceof LastHttpContent;
         if (isReceived && state instanceof State.Receiving(AdmittedRequest admitted))
-            call(admitted, body.takeText(declaredCharset));
+            call(admitted);
     }
 
-    private void call(AdmittedRequest request, String text) {
+    private void call(AdmittedRequest request) throws HttpRefusal {
+        interrupted = new CompletableFuture<>();
+        CompletableFuture<HttpReply> result = switch (request) {
+            case AdmittedRequest.OfText text ->
+                CompletableFuture.completedFuture(body.takeText(declaredCharset)).thenCompose(text.serve());
+            case AdmittedRequest.OfRecords records -> CompletableFuture.completedFuture(body.takeBytes())
+                    .thenCompose(bytes -> records.serve().apply(bytes, interrupted));
+        };
         enter(new State.Calling());
-        CompletableFuture.completedFuture(text).thenCompose(request.serve())
+        result
                 .exceptionally(this::internalError)
                 .thenAccept(reply -> server.loop().dispatch(() -> onResult(reply), () -> {}));
     }
@@ -190,7 +217,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     // ---- the reply
 
     private void onResult(HttpReply reply) {
-        if (!(state instanceof State.Closed) && body.tryHold(reply)) {
+        if (!(state instanceof State.Closed) && body.tryHold(reply.body())) {
             send(reply);
             return;
         }
@@ -219,23 +246,31 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         long length = reply.body().remaining() + reply.rest().length();
         // With 304 it would be the length of the cached copy (RFC 9110, 8.6).
-        if (!response.status().equals(HttpResponseStatus.NOT_MODIFIED))
+        if (reply.stream().isPresent())
+            keepsAlive = false;
+        else if (!response.status().equals(HttpResponseStatus.NOT_MODIFIED))
             response.headers().set("Content-Length", length);
         response.headers().set("Connection", keepsAlive ? "keep-alive" : "close");
-        service.addHeaders(reply.status(), response.headers());
+        service.addHeaders(head, reply.status(), response.headers());
         keepsAlive = HttpUtil.isKeepAlive(response);
         server.replied(reply.status());
         channel.write(response);
-        writeChunk(reply.body().duplicate(), reply.rest(), isHeadRequest ? 0 : length);
+        writeChunk(reply.body().duplicate(), reply.rest(), isHeadRequest ? 0 : length,
+                isHeadRequest ? null : reply.stream().orElse(null));
     }
 
-    /** Writes a chunk at a time, so that a client that does not read holds little direct memory. */
-    private void writeChunk(ByteBuffer current, HttpReply.Streamed rest, long leftBytes) {
+    /**
+     * Writes a chunk at a time, so that a client that does not read holds little direct memory.
+     *
+     * @param stream what follows; null if the reply ends with these bytes
+     */
+    private void writeChunk(ByteBuffer current, HttpReply.Streamed rest, long leftBytes,
+            @Nullable ReplyStream stream) {
         ByteBuffer piece = current.hasRemaining() || leftBytes == 0 ? current : rest.pieces().get();
         int size = (int) Math.min(leftBytes, Math.min(piece.remaining(), HttpLimits.CHUNK_BYTES));
         ByteBuf chunk = Unpooled.wrappedBuffer(piece.slice(piece.position(), size));
         piece.position(piece.position() + size);
-        boolean isLast = size == leftBytes;
+        boolean isLast = size == leftBytes && stream == null;
         channel.writeAndFlush(isLast ? new DefaultLastHttpContent(chunk) : new DefaultHttpContent(chunk))
                 .addListener(write -> {
                     if (isLast || !write.isSuccess())
@@ -243,12 +278,38 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                     if (!write.isSuccess()) {
                         OutOfMemory.escalate(write.cause());
                         channel.close();
-                    } else if (isLast)
+                    } else if (size < leftBytes)
+                        // In a task of its own, so that other connections are served meanwhile.
+                        channel.eventLoop().execute(() -> writeChunk(piece, rest, leftBytes - size, stream));
+                    else if (stream == null)
                         onWritten();
                     else
-                        // In a task of its own, so that other connections are served meanwhile.
-                        channel.eventLoop().execute(() -> writeChunk(piece, rest, leftBytes - size));
+                        pull(stream);
                 });
+    }
+
+    /** Asks a stream for more once the client has taken all so far. Like a call, that keeps its share of the limits. */
+    private void pull(ReplyStream stream) {
+        if (state instanceof State.Closed)
+            return;
+        body.release();
+        enter(new State.Calling());
+        CompletableFuture.completedFuture(stream).thenCompose(ReplyStream::next).exceptionally(failure -> {
+            internalError(failure);
+            return Optional.empty();
+        }).thenAcceptAsync(piece -> onPiece(piece, stream), server.loop());
+    }
+
+    private void onPiece(Optional<ByteBuffer> piece, ReplyStream stream) {
+        if (state instanceof State.Closed) {
+            release();
+            return;
+        }
+        enter(new State.Replying());
+        if (piece.isPresent() && body.tryHold(piece.get()))
+            writeChunk(piece.get(), HttpReply.Streamed.NONE, piece.get().remaining(), stream);
+        else
+            channel.close();
     }
 
     private void onWritten() {
@@ -279,6 +340,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Closes the connection, after the reply if a request is in progress. */
     void drain() {
         keepsAlive = false;
+        interrupted.complete(null);
         if (state instanceof State.Idle)
             channel.close();
     }
@@ -297,11 +359,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (!(state instanceof State.Authenticating || state instanceof State.Calling))
             release();
         state = new State.Closed();
+        interrupted.complete(null);
     }
 
     private void release() {
         body.release();
-        server.closed(client);
+        server.closed(client, isForRecords);
     }
 
     @Override

@@ -20,7 +20,13 @@ public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeout
     private static final int MAX_CONNECTIONS = 8_192;
     private static final int HEAP_BYTES_PER_CONNECTION = 256 << 10;
     private static final int BUFFERED_ONE_IN = 8;
+    private static final int RESERVED_ONE_IN = 4;
     private static final int TIMEOUT_MS = 60_000;
+
+    /** Returns how many connections may be used for records. The others remain for the registry and the console. */
+    public int maxRecordConnections() {
+        return maxConnections - Math.ceilDiv(maxConnections, RESERVED_ONE_IN);
+    }
 
     /** Returns the limits that suit a heap of this size. */
     public static HttpLimits forHeap(long heapBytes) {

@@ -67,17 +67,19 @@ public final class HttpListener {
      */
     public void serve(HttpApplication application,
             Function<HttpApplication, Optional<BrowserApplication>> pages,
-            Authorization authorization) throws IOException {
+            RecordApplication records, Authorization authorization) throws IOException {
         Shard loop = server.loop();
         boolean isLoopback = server.address().getAddress().isLoopbackAddress();
         HttpApplication guarded = authorization.plugin().<HttpApplication>map(
                 plugin -> new PluginAuthorizedApplication(application, plugin, loop,
                         endpoint.securedAs().name()))
                 .orElse(application);
+        BrowserGuard browsers = new BrowserGuard(node.config(), endpoint, isLoopback);
         try {
-            server.serve(new Applications(guarded, pages.apply(guarded), authorization,
+            server.serve(new Applications(guarded, pages.apply(guarded),
+                    new RecordAdmission(records, guarded, browsers), authorization,
                     new HttpSecurity(node, endpoint, loop, logins),
-                    new BrowserGuard(node.config(), endpoint, isLoopback)));
+browsers));
         } catch (IOException e) {
             throw cannotBind(endpoint, e);
         }
@@ -88,9 +90,9 @@ public final class HttpListener {
                     endpoint);
     }
 
-    /** Passes the requests of clients that may send them to the application or the pages. */
+    /** Passes the requests of clients that may send them to the application, the pages or the records. */
     private record Applications(HttpApplication application, Optional<BrowserApplication> pages,
-            Authorization authorization, HttpSecurity security, BrowserGuard browsers)
+            RecordAdmission forRecords, Authorization authorization, HttpSecurity security, BrowserGuard browsers)
             implements
                 HttpConnection.Service {
         @Override
@@ -102,9 +104,11 @@ public final class HttpListener {
         public CompletableFuture<AdmittedRequest> admit(RequestHead head, HttpRequest request,
                 Channel channel,
                 InetAddress client) throws HttpRefusal {
-            browsers.check(head.headers());
             RequestLogin login = new RequestLogin(security, authorization, channel, client,
                     request.headers().get(HttpHeaderNames.AUTHORIZATION));
+            if (forRecords.records().serves(head))
+                return forRecords.admit(head, login);
+            browsers.check(head.headers());
             if (pages.isEmpty() || !pages.get().serves(head))
                 return login.byRequest().thenApply(
                         caller -> AdmittedRequest
@@ -115,12 +119,15 @@ public final class HttpListener {
 
         @Override
         public HttpReply refusal(Optional<RequestHead> head, int status, String message) {
+            if (head.filter(forRecords.records()::serves).isPresent())
+                return forRecords.records().refusal(status, message);
             return pages.isPresent() && head.filter(pages.get()::serves).isPresent()
                     ? pages.get().refusal(status, message) : application.refusal(status, message);
         }
 
         @Override
-        public void addHeaders(int status, HttpHeaders headers) {
+        public void addHeaders(Optional<RequestHead> head, int status, HttpHeaders headers) {
+            head.filter(forRecords.records()::serves).ifPresent(each -> forRecords.addHeaders(each, headers));
             headers.set("X-Content-Type-Options", "nosniff");
             if (status == HttpResponseStatus.UNAUTHORIZED.code())
                 headers.add("WWW-Authenticate", security.challenges());

@@ -38,6 +38,11 @@ public final class HttpRefusal extends Exception {
                 "The login has failed; the node's log has the reason.");
     }
 
+    static HttpRefusal tooManyForRecords(int maxConnections) {
+        return new HttpRefusal(HttpResponseStatus.SERVICE_UNAVAILABLE, "This node has reached its limit of "
+                + maxConnections + " connections for records; try again, or use another node.");
+    }
+
     static HttpRefusal noMemory() {
         return new HttpRefusal(HttpResponseStatus.SERVICE_UNAVAILABLE,
                 "Too many large requests and replies are in progress; try again.");

@@ -1,12 +1,15 @@
 package io.tidemark.broker.http;
 
+import java.util.Optional;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The response to a call. The listener adds the length of the body, which it only reads. */
-public record HttpReply(int status, Map<String, String> headers, ByteBuffer body, Streamed rest) {
+/** The response to a call. The listener adds the length of the body, which it only reads, unless a stream follows it. */
+public record HttpReply(int status, Map<String, String> headers, ByteBuffer body, Streamed rest,
+        Optional<ReplyStream> stream) {
     /**
      * Bytes after the body, which are produced only as fast as the client reads them. Used on the event loop.
      *
@@ -14,11 +17,19 @@ public record HttpReply(int status, Map<String, String> headers, ByteBuffer body
      * @param onEnd is called once, when no more pieces are needed
      */
     public record Streamed(long length, Supplier<ByteBuffer> pieces, Runnable onEnd) {
-        private static final Streamed NONE = new Streamed(0, () -> ByteBuffer.allocate(0), () -> {});
+        static final Streamed NONE = new Streamed(0, () -> ByteBuffer.allocate(0), () -> {});
     }
 
     public HttpReply(int status, Map<String, String> headers, ByteBuffer body) {
         this(status, headers, body, Streamed.NONE);
+    }
+
+    public HttpReply(int status, Map<String, String> headers, ByteBuffer body, Streamed rest) {
+        this(status, headers, body, rest, Optional.empty());
+    }
+
+    public HttpReply(int status, Map<String, String> headers, ByteBuffer body, ReplyStream stream) {
+        this(status, headers, body, Streamed.NONE, Optional.of(stream));
     }
 
     static HttpReply text(int status, String line) {

@@ -51,6 +51,8 @@ final class HttpServer implements MetricSource {
     private final Map<Integer, Long> repliesByStatus = new ConcurrentSkipListMap<>(
             Map.of(HttpResponseStatus.OK.code(), 0L));
     private @Nullable Channel listening;
+    /** The open connections that have asked for records. Owned by the event loop. */
+    private int recordConnections;
 
     /**
      * Reserves the address. Connections are refused until {@link #serve}.
@@ -128,7 +130,16 @@ final class HttpServer implements MetricSource {
                 || DirectMemory.hasRoomFor(directBytes);
     }
 
-    void closed(InetAddress client) {
+    /** Counts a connection among those for records, until it has closed. */
+    void useForRecords() throws HttpRefusal {
+        if (recordConnections >= limits.maxRecordConnections())
+            throw HttpRefusal.tooManyForRecords(limits.maxRecordConnections());
+        recordConnections++;
+    }
+
+    void closed(InetAddress client, boolean wasForRecords) {
+        if (wasForRecords)
+            recordConnections--;
         if (node != null)
             node.quota().closed(HttpEndpoint.NAME, client);
         open.decrementAndGet();

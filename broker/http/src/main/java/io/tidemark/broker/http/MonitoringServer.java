@@ -124,7 +124,7 @@ public final class MonitoringServer implements HttpConnection.Service {
     }
 
     @Override
-    public void addHeaders(int status, HttpHeaders headers) {
+    public void addHeaders(Optional<RequestHead> head, int status, HttpHeaders headers) {
         // Idle connections would use up the few that are allowed.
         headers.set("Connection", "close");
         headers.set("Date", DateFormatter.format(Date.from(Instant.ofEpochMilli(clock.wallMs()))));

@@ -61,6 +61,7 @@ final class TestHttpNode implements HttpApplication {
     final List<String> refusals = new CopyOnWriteArrayList<>();
     /** The replies to calls of {@code /later}, which the test completes. {@code /later/block} blocks the event loop. */
     final BlockingQueue<CompletableFuture<HttpReply>> pending = new LinkedBlockingQueue<>();
+    final FakeRecords records = new FakeRecords();
     final HttpListener listener;
     private final NodeConfig config;
     private final ConnectionSecurity security;
@@ -82,7 +83,7 @@ final class TestHttpNode implements HttpApplication {
                 .quota();
         listener = new HttpListener(endpoint, new HttpEnvironment(config, clock, SystemRandomness.INSTANCE,
                 new FailingFaultHandler(), security, () -> access, quota), limits);
-        listener.serve(this, _ -> Optional.empty(),
+        listener.serve(this, _ -> Optional.empty(), records,
                 Authorization.of(config, () -> ClusterImage.EMPTY, clock));
     }
 

@@ -227,7 +227,7 @@ final class BrokerNode {
             return;
         HttpEndpoint endpoint = http.endpoint();
         http.serve(running.registry().application(), registry -> running.console().pages(registry, endpoint),
-                running.authorization());
+                running.rest().records(endpoint), running.authorization());
     }
 
     private void findVoters() throws NodeStartException, InterruptedException {

@@ -1,5 +1,7 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.rest.RestService;
+
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.access.BrokerRecognition;
 import io.tidemark.broker.api.ApiRouter;
@@ -66,6 +68,7 @@ final class BrokerServices {
     private final QuotaService quotas;
     private final RegistryService registry;
     private final ConsoleService console;
+    private final RestService rest;
     private final RecordService records;
     private final List<BrokerService> services = new ArrayList<>();
 
@@ -87,7 +90,8 @@ final class BrokerServices {
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
         registry = new RegistryService(broker, faults, heapBytes);
-        console = new ConsoleService(context.consoleLinks(), heapBytes);
+        console = new ConsoleService(context.userLinks(), heapBytes);
+        rest = new RestService(broker, context.userLinks(), registry.values(), heapBytes);
         quotas = new QuotaService(context, network.addressQuotas());
         status = new StatusService(context, replicas, isStopping);
         records = new RecordService(broker, transactions.verifier(), registry.validation(),
@@ -127,7 +131,7 @@ final class BrokerServices {
                         () -> context.images().settings().broker(), this::apply, network::limit),
                 context.plugins(),
                 new SearchService(broker, registry.values(), quotas.requests(), faults, heapBytes),
-                console);
+                console, rest);
     }
 
     private List<StoredRecoverySetting> recoverySettings() {
@@ -178,6 +182,10 @@ final class BrokerServices {
 
     ConsoleService console() {
         return console;
+    }
+
+    RestService rest() {
+        return rest;
     }
 
     Authorization authorization() {

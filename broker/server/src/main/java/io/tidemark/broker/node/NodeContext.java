@@ -2,7 +2,7 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.authentication.NodeAuthentication;
-import io.tidemark.broker.console.link.LinkEnvironment;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
@@ -64,7 +64,7 @@ record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup sh
         return named.or(() -> broker.listeners().stream().findFirst().filter(this::isOfOwnProtocol));
     }
 
-    LinkEnvironment consoleLinks() {
+    LinkEnvironment userLinks() {
         return new LinkEnvironment(config, () -> images.settings().broker(), () -> images.get().clusterId(),
                 this::brokers, lookups, linkSecurity, environment.clock(), environment.faults());
     }

@@ -1,5 +1,6 @@
 package io.tidemark.common.status;
 
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
@@ -18,6 +19,7 @@ public record StatusParts(List<Message> all) {
     /** The node's status is first for the health check. Large parts follow, since parsing copies what remains. */
     public static final StatusParts EMPTY = new StatusParts(List.of(NodeStatusResponse.getDefaultInstance(),
             MirrorPart.getDefaultInstance(), SearchPart.getDefaultInstance(), BackupPart.getDefaultInstance(),
+            SettlePart.getDefaultInstance(),
             HostedLogsPart.getDefaultInstance(), DeletedTopicsPart.getDefaultInstance(),
             RemoteStoragePart.getDefaultInstance(), ShareGroupsPart.getDefaultInstance(),
             GroupsPart.getDefaultInstance(), ClientsPart.getDefaultInstance(),

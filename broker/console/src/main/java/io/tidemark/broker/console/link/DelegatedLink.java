@@ -1,5 +1,6 @@
 package io.tidemark.broker.console.link;
 
+import io.tidemark.broker.http.LinkEnvironment;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.link.BrokerConnector;

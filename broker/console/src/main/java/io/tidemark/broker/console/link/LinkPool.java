@@ -1,5 +1,6 @@
 package io.tidemark.broker.console.link;
 
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.console.link.DelegatedLink.Borrower;
 import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
 import io.tidemark.common.port.Shard;

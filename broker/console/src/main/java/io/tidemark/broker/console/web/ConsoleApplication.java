@@ -1,6 +1,6 @@
 package io.tidemark.broker.console.web;
 
-import io.tidemark.broker.console.link.LinkEnvironment;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.console.link.UserClients;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpReply;

@@ -93,6 +93,7 @@ public final class BrokerLink implements RequestLink {
     private final Deque<Runnable> delayed = new ArrayDeque<>();
     private @Nullable Channel channel;
     private @Nullable ApiVersionsRequestData identityCheck;
+    private String clientId;
     private int lastCorrelationId;
     private boolean isConnected;
     private boolean isClosed;
@@ -103,6 +104,7 @@ public final class BrokerLink implements RequestLink {
         this.shard = shard;
         this.security = security;
         peers = security.peers();
+        clientId = security.profile().clientId();
         this.buffers = buffers;
         this.listener = listener;
         login = security.login(shard, host, new LoggedInLink());
@@ -150,6 +152,12 @@ public final class BrokerLink implements RequestLink {
     public BrokerLink expecting(String clusterId, int brokerId) {
         identityCheck = new ApiVersionsRequestData().setClusterId(clusterId).setNodeId(brokerId)
                 .setClientSoftwareName(CLIENT_ID).setClientSoftwareVersion("1");
+        return this;
+    }
+
+    /** Gives all further requests another client id, so that a user's are not taken for a broker's. */
+    public BrokerLink named(String userClientId) {
+        clientId = userClientId;
         return this;
     }
 
@@ -236,7 +244,7 @@ public final class BrokerLink implements RequestLink {
         pending.add(new Pending(correlationId,
                 answer -> response.accept(key == NodeStatusApi.KEY ? NodeStatusBody.decodeResponse(answer)
                         : DECODER.decode(ApiKeys.forId(key), version, answer).body())));
-        OutgoingFrame frame = encoder.encode(version, correlationId, security.profile().clientId(), request);
+        OutgoingFrame frame = encoder.encode(version, correlationId, clientId, request);
         write(open, frame.parts());
     }
 

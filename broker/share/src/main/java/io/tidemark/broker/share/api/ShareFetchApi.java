@@ -1,5 +1,7 @@
 package io.tidemark.broker.share.api;
 
+import java.util.OptionalLong;
+
 import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
@@ -97,7 +99,7 @@ public final class ShareFetchApi
             responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
             return;
         }
-        if (groupId == null || !ShareCoordinators.isPossible(groupId) || memberId == null || !isValid(body)) {
+        if (groupId == null || !ShareCoordinators.isPossible(groupId) || memberId == null || !isValid(request)) {
             responder.respond(refusal(Errors.INVALID_REQUEST));
             return;
         }
@@ -159,13 +161,14 @@ public final class ShareFetchApi
     }
 
     /** Whether the request does not contradict itself: one that renews locks fetches nothing, and the first one has none. */
-    private static boolean isValid(ShareFetchRequestData body) {
+    private static boolean isValid(ApiRequest<ShareFetchRequestData> request) {
+        ShareFetchRequestData body = request.body();
         byte mode = body.shareAcquireMode();
         boolean wantsRecords = body.maxRecords() != 0 || body.maxBytes() != 0 || body.minBytes() != 0
                 || body.maxWaitMs() != 0;
         boolean saysAnything = body.topics().stream().flatMap(each -> each.partitions().stream())
                 .anyMatch(each -> !each.acknowledgementBatches().isEmpty());
-        return (mode == BATCH_OPTIMIZED || mode == RECORD_LIMIT) && !(body.isRenewAck() && wantsRecords)
+        return (mode == BATCH_OPTIMIZED || mode == RECORD_LIMIT || DetachedFetch.isRequested(request)) && !(body.isRenewAck() && wantsRecords)
                 && !(body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH && saysAnything);
     }
 
@@ -207,11 +210,17 @@ public final class ShareFetchApi
             ShareSession session, SessionPartitions named, ShareFetchAnswer answer, Countdown pending) {
         ShareFetchRequestData body = request.body();
         answer.refused(named.errors());
+        OptionalLong owner = DetachedFetch.isRequested(request) ? DetachedFetch.ownerOf(request)
+                : OptionalLong.of(session.id());
+        if (owner.isEmpty()) {
+            session.watch(pending::countDown);
+            return;
+        }
         int atMost = Math.min(maxBytes, Math.max(0, body.maxBytes()));
         RunningShareFetch.Limits limits = new RunningShareFetch.Limits(Math.max(0, body.maxRecords()),
-                body.shareAcquireMode() == RECORD_LIMIT, Math.max(1, body.batchSize()),
+                body.shareAcquireMode() != BATCH_OPTIMIZED, Math.max(1, body.batchSize()),
                 Math.min(body.minBytes(), atMost), atMost, body.maxWaitMs());
-        own.start(new RunningShareFetch(partitions, session, named.readable(), limits,
+        own.start(new RunningShareFetch(partitions, session, owner.getAsLong(), named.readable(), limits,
                 taken -> {
                     answer.taken(taken);
                     pending.countDown();

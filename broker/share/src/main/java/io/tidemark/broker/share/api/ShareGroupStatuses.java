@@ -97,6 +97,8 @@ record ShareGroupStatuses(SharePartitions partitions) {
                 .setAcknowledged(summary.count(Phase.ACKNOWLEDGED))
                 .setArchiving(summary.count(Phase.ARCHIVING)).setArchived(summary.count(Phase.ARCHIVED))
                 .setBackingOff(summary.backingOff()).addAllDeliveries(summary.deliveries());
+        status.setHasHttpReceivers(summary.overHttp().hasReceivers())
+                .setExpiredHttpRecords(summary.overHttp().expiredRecords());
         summary.oldestMs().ifPresent(status::setOldestAcquisitionMs);
         return status.build();
     }

@@ -101,6 +101,6 @@ public final class ShareService implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(new ShareGroupStatuses(partitions).operation());
+        return List.of(new ShareGroupStatuses(partitions).operation(), new SettleOperation(partitions).operation());
     }
 }

@@ -275,6 +275,14 @@ final class InFlightRecords {
         return expired;
     }
 
+    /** Returns how many records of {@link DetachedLocks} are about to be taken back. */
+    long overdueOfDetachedLocks(long nowMs) {
+        return runs.all().stream()
+                .filter(each -> DetachedLocks.isOwner(each.condition().owner())
+                        && each.condition().untilMs() <= nowMs)
+                .mapToLong(RecordRun::count).sum();
+    }
+
     /** Returns when the next lock expires or the next delayed record is ready; empty if there is none. */
     OptionalLong nextEventMs(long nowMs) {
         return runs.all().stream().map(RecordRun::condition)

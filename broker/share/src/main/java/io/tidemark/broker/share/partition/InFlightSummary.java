@@ -20,7 +20,7 @@ import java.util.OptionalLong;
  * @param deliveries how many records that are not decided were delivered once, twice and so on
  */
 public record InFlightSummary(long startOffset, long endOffset, Map<Phase, Long> counts, long backingOff,
-        OptionalLong oldestMs, List<Long> deliveries) {
+        OptionalLong oldestMs, List<Long> deliveries, DetachedLocks.RecentUse overHttp) {
     /** Returns how many records are in a phase. */
     public long count(Phase phase) {
         return counts.getOrDefault(phase, 0L);
@@ -43,7 +43,12 @@ public record InFlightSummary(long startOffset, long endOffset, Map<Phase, Long>
             add(deliveries, Math.min(condition.deliveryCount(), NodeStatusApi.MAX_DELIVERIES), run.count());
         }
         return new InFlightSummary(startOffset, endOffset, counts, backingOff,
-                oldestMs < 0 ? OptionalLong.empty() : OptionalLong.of(oldestMs), deliveries);
+                oldestMs < 0 ? OptionalLong.empty() : OptionalLong.of(oldestMs), deliveries,
+                DetachedLocks.RecentUse.NONE);
+    }
+
+    InFlightSummary with(DetachedLocks.RecentUse use) {
+        return new InFlightSummary(startOffset, endOffset, counts, backingOff, oldestMs, deliveries, use);
     }
 
     private static void add(List<Long> deliveries, int times, long records) {

@@ -72,6 +72,7 @@ final class SharePartition {
     private State state = new State.Loading();
     private final StateLoader loader;
     private final MemoryAccount memory;
+    private final DetachedLocks detached = new DetachedLocks();
 
     /** Whether somebody waits because too many records are undecided. */
     private boolean isFull;
@@ -173,6 +174,7 @@ final class SharePartition {
      */
     @Nullable
     TakenRecords take(Acquisition wish, int maxBytes) {
+        detached.onTake(wish.session(), ports.nowMs());
         Errors error = checkLeader();
         if (error != Errors.NONE)
             return TakenRecords.failed(error);
@@ -337,7 +339,9 @@ final class SharePartition {
             timerMs = Long.MAX_VALUE;
             if (!(state instanceof State.Open(InFlightRecords records, _)))
                 return;
-            long expired = records.expire(ports.nowMs(), rules());
+            long nowMs = ports.nowMs();
+            detached.onExpired(records.overdueOfDetachedLocks(nowMs), nowMs);
+            long expired = records.expire(nowMs, rules());
             if (expired > 0)
                 LOG.debug("The locks of {} records of {} have expired", expired, id);
             changed();
@@ -366,7 +370,7 @@ final class SharePartition {
     /** Returns what is in flight; null while the state is being read. */
     @Nullable
     InFlightSummary summary() {
-        return state instanceof State.Open(InFlightRecords records, _) ? records.summary(ports.nowMs())
+        return state instanceof State.Open(InFlightRecords records, _) ? records.summary(ports.nowMs()).with(detached.recentUse(ports.nowMs()))
                 : null;
     }
 

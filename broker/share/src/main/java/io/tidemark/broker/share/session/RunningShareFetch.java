@@ -1,5 +1,7 @@
 package io.tidemark.broker.share.session;
 
+import io.tidemark.broker.share.partition.DetachedLocks;
+
 import io.tidemark.broker.share.partition.AcquiredRange;
 import io.tidemark.broker.share.partition.SessionHoldings;
 import io.tidemark.broker.share.partition.ShardSharePartitions;
@@ -22,6 +24,7 @@ import org.apache.kafka.common.TopicIdPartition;
  * <pre>
  *   ASKING --all asked, nothing found--> WAITING --woken, or its time is up--> ASKING
  *      +--records, an error, or the last round--> DONE
+ *      +--nothing found by a detached fetch, which responds--> WATCHING --woken, or its time is up--> DONE
  * </pre>
  *
  * <p>While last deliveries are due, each round first collects the {@link SessionHoldings} from all shards. Other
@@ -35,12 +38,13 @@ public final class RunningShareFetch {
             int maxWaitMs) {}
 
     private enum State {
-        ASKING, WAITING, DONE
+        ASKING, WAITING, WATCHING, DONE
     }
 
     private final Shard shard;
     private final SharePartitions partitions;
     private final ShareSession session;
+    private final long owner;
     private final List<TopicIdPartition> wanted;
     private final Limits limits;
     private final Consumer<Map<TopicIdPartition, TakenRecords>> callback;
@@ -49,6 +53,7 @@ public final class RunningShareFetch {
     private final Runnable waker = this::wake;
     private final Runnable regrouper = this::regroup;
     private Runnable whenDone = () -> {};
+    private Runnable watchers = () -> {};
     private Shard.Timer timer = () -> {};
     private State state = State.WAITING;
     private boolean isWoken;
@@ -65,15 +70,17 @@ public final class RunningShareFetch {
     /**
      * Creates a fetch.
      *
+     * @param owner of the records: the session, or one of the {@link DetachedLocks}
      * @param wanted the partitions, in the order in which they are asked
      * @param callback called once with what was found, which it takes over
      */
-    public RunningShareFetch(SharePartitions partitions, ShareSession session,
+    public RunningShareFetch(SharePartitions partitions, ShareSession session, long owner,
             List<TopicIdPartition> wanted, Limits limits,
             Consumer<Map<TopicIdPartition, TakenRecords>> callback) {
         this.shard = session.shard();
         this.partitions = partitions;
         this.session = session;
+        this.owner = owner;
         this.wanted = wanted;
         this.limits = limits;
         this.callback = callback;
@@ -126,6 +133,17 @@ public final class RunningShareFetch {
         isWoken = true;
         if (state == State.WAITING)
             ask();
+        else if (state == State.WATCHING)
+            end();
+    }
+
+    /** Runs a task when this fetch is done. */
+    void watch(Runnable watcher) {
+        Runnable earlier = watchers;
+        watchers = () -> {
+            earlier.run();
+            watcher.run();
+        };
     }
 
     // ---- a round
@@ -202,10 +220,10 @@ public final class RunningShareFetch {
                 .mapToLong(AcquiredRange::count).sum();
         int bytes = taken.values().stream().mapToInt(TakenRecords::bytes).sum();
         int minBytes = (limits.minBytes() + parts.size() - 1) / parts.size();
-        return new ShareFetchPart(session.groupId(), session.id(), parts.getOrDefault(on, List.of()),
+        return new ShareFetchPart(session.groupId(), session.id(), owner, parts.getOrDefault(on, List.of()),
                 (int) Math.max(0, limits.maxRecords() - records), limits.isStrict(), limits.batchSize(),
                 minBytes,
-                limits.maxBytes() - bytes, records == 0, isLastRound, allowsLastDelivery);
+                limits.maxBytes() - bytes, records == 0, isLastRound || DetachedLocks.isOwner(owner), allowsLastDelivery);
     }
 
     private void found(Map<TopicIdPartition, TakenRecords> found, List<ShardSharePartitions> shards,
@@ -231,8 +249,16 @@ public final class RunningShareFetch {
             end();
         else if (isWoken)
             ask();
+        else if (DetachedLocks.isOwner(owner))
+            respond(State.WATCHING);
         else
             state = State.WAITING;
+    }
+
+    private void respond(State next) {
+        state = next;
+        whenDone.run();
+        callback.accept(taken);
     }
 
     /**
@@ -242,12 +268,14 @@ public final class RunningShareFetch {
     void end() {
         if (state == State.DONE)
             return;
+        boolean hasResponded = state == State.WATCHING;
         state = State.DONE;
         timer.cancel();
         unregister();
         session.onFetchDone(this);
-        whenDone.run();
-        callback.accept(taken);
+        if (!hasResponded)
+            respond(State.DONE);
+        watchers.run();
     }
 
     private void unregister() {

@@ -91,6 +91,14 @@ public final class ShareSession {
             fetch = null;
     }
 
+    /** Runs a task once there may be more records than its latest fetch has found, or the wait of that fetch is over. */
+    public void watch(Runnable watcher) {
+        if (fetch == null)
+            watcher.run();
+        else
+            fetch.watch(watcher);
+    }
+
     /** Returns the maximum wait of its running fetch; 0 without one. */
     int fetchWaitMs() {
         return fetch == null ? 0 : fetch.maxWaitMs();

@@ -44,6 +44,14 @@ public record ObservedShareGroup(String groupId, String state, int members, List
             return inFlight == null ? 0 : inFlight.getOldestAcquisitionMs();
         }
 
+        boolean hasHttpReceivers() {
+            return inFlight != null && inFlight.getHasHttpReceivers();
+        }
+
+        long expiredHttpRecords() {
+            return inFlight == null ? 0 : inFlight.getExpiredHttpRecords();
+        }
+
         /** The records that were delivered at least so many times, and are not done. */
         long deliveredOften(int times) {
             return inFlight == null ? 0

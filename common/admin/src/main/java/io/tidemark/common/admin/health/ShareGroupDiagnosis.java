@@ -1,5 +1,8 @@
 package io.tidemark.common.admin.health;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+
 import io.tidemark.common.admin.health.ObservedShareGroup.LetterTopic;
 import io.tidemark.common.admin.health.ObservedShareGroup.SharedPartition;
 import io.tidemark.common.admin.text.ConsoleText;
@@ -29,6 +32,7 @@ public final class ShareGroupDiagnosis {
         else
             diagnosis.findPartitionsWithoutMember();
         diagnosis.findHeldRecords();
+        diagnosis.findExpiredReceipts();
         diagnosis.findFailingRecords();
         if (group.letters() != null)
             diagnosis.findDeadLetters(group.letters());
@@ -50,7 +54,11 @@ public final class ShareGroupDiagnosis {
     }
 
     private void findPartitionsWithoutMember() {
-        List<SharedPartition> unread = partitions(each -> !each.hasMember() && each.lag() > 0);
+        // Receivers over HTTP read all partitions of their topic, without an assignment.
+        Set<String> overHttp = partitions(SharedPartition::hasHttpReceivers).stream()
+                .map(SharedPartition::topic).collect(Collectors.toSet());
+        List<SharedPartition> unread = partitions(
+                each -> !each.hasMember() && each.lag() > 0 && !overHttp.contains(each.topic()));
         if (unread.isEmpty())
             return;
         PartitionNames names = names(unread);
@@ -78,6 +86,20 @@ public final class ShareGroupDiagnosis {
                 "It processes them for long, or hangs. Unless it renews its locks, others get the records after share.record.lock.duration.ms ("
                         + Wording.duration(lockMs) + ").",
                 "Look at the logs and threads of the members; if the work takes that long, raise share.record.lock.duration.ms of the group.",
+                names);
+    }
+
+    private void findExpiredReceipts() {
+        List<SharedPartition> expired = partitions(each -> each.expiredHttpRecords() > 0);
+        if (expired.isEmpty())
+            return;
+        PartitionNames names = names(expired);
+        long records = expired.stream().mapToLong(SharedPartition::expiredHttpRecords).sum();
+        add("receiptsExpired", Severity.DEGRADED,
+                "Receivers over HTTP have let the locks of " + ConsoleText.count(records, "record") + " of "
+                        + names.counted("partition") + " expire.",
+                "They did not accept, release or reject the records in time, so each has lost one of its deliveries.",
+                "Send each receipt to /queues/GROUP/accept; if the work takes long, renew the receipts or lower max_records.",
                 names);
     }
 

@@ -1,4 +1,4 @@
-package io.tidemark.broker.console.link;
+package io.tidemark.broker.http;
 
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.common.config.DynamicBrokerConfig;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 
 /**
- * What the node provides to the console's links. Thread-safe.
+ * What the node provides to the links on which it acts for the users of its HTTP listener. Thread-safe.
  *
  * @param brokers returns the registered ones with their addresses for other brokers, the fenced ones last
  * @param lookups threads that resolve host names

@@ -1,0 +1,24 @@
+package io.tidemark.broker.http;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Serves records. Its calls are large or long, so together they get only a part of the listener's connections and memory.
+ * Called on the listener's event loop, so it must not block.
+ */
+public interface RecordApplication {
+    boolean serves(RequestHead request);
+
+    /** Returns whether pages of an origin, such as {@code https://example.com}, may call it from a browser. */
+    boolean allowsOrigin(String origin);
+
+    /**
+     * Returns the reply to a call. It may complete on any thread, and must do so within a bounded time.
+     *
+     * @param registry the schema registry, as it must be called
+     */
+    CompletableFuture<HttpReply> handle(RecordCall call, HttpApplication registry);
+
+    /** Returns the reply to a request that the listener refuses. */
+    HttpReply refusal(int status, String message);
+}

@@ -1,0 +1,12 @@
+package io.tidemark.broker.http;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+
+/** A body of unknown length, which is produced only as fast as the client reads it. It ends with its connection. */
+@FunctionalInterface
+public interface ReplyStream {
+    /** Returns the next bytes, or none at the end. It may complete on any thread, and must do so within a minute. */
+    CompletableFuture<Optional<ByteBuffer>> next();
+}

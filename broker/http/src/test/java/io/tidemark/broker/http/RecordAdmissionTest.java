@@ -1,0 +1,99 @@
+package io.tidemark.broker.http;
+
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayDeque;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.Queue;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What the listener does for records, on real sockets. After each test, all connections and bytes must be released. */
+@Timeout(60)
+class RecordAdmissionTest {
+    private static final int BUDGET_BYTES = 1 << 20;
+    private static final String LATER = "GET /records/later HTTP/1.1\n\n";
+
+    private TestHttpNode node;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        node = new TestHttpNode(directory, new HttpLimits(8, BUDGET_BYTES, 60_000), "PLAINTEXT",
+                "http.allowed.hosts=proxy.example\n");
+    }
+
+    @AfterEach
+    @Timeout(30)
+    void stop() throws Exception {
+        node.close();
+    }
+
+    private static String post(String path, int bytes) {
+        return "POST " + path + " HTTP/1.1\nContent-Length: " + bytes + "\n\n" + "x".repeat(bytes);
+    }
+
+    @Test
+    void recordsLeaveAQuarterOfTheConnectionsToTheRegistry() throws Exception {
+        for (int i = 0; i < 6; i++)
+            assertThat(node.connect().get("/records").status()).isEqualTo(200);
+
+        assertThat(node.connect().get("/records").body()).startsWith("records refused").contains("limit of 6");
+        assertThat(node.connect().get("/subjects").status()).isEqualTo(200);
+    }
+
+    @Test
+    void recordsLeaveHalfOfTheMemoryToTheRegistry() throws Exception {
+        int bytes = BUDGET_BYTES / 5;
+        node.connect().send(post("/records/later", bytes));
+        FakeRecords.OpenCall first = node.records.calls.take();
+
+        assertThat(node.connect().send(post("/records", bytes)).read().status()).isEqualTo(503);
+        assertThat(node.connect().send(post("/body", bytes)).read().status()).isEqualTo(200);
+        first.reply().complete(TestHttpNode.reply(200, ""));
+    }
+
+    @Test
+    void onlyAListedOriginIsServedAndMayReadTheReply() throws Exception {
+        String allowed = "Origin: " + FakeRecords.ALLOWED_ORIGIN;
+
+        assertThat(node.connect().send("OPTIONS /records HTTP/1.1\n" + allowed + "\n\n").read().head())
+                .contains(" 200 ", "Allow-Origin: " + FakeRecords.ALLOWED_ORIGIN, "Authorization", "Last-Event-ID");
+        assertThat(node.connect().get("/records", allowed).head()).contains(" 200 ", "Allow-Origin");
+        assertThat(node.connect().get("/subjects", allowed).head()).contains(" 403 ").doesNotContain("Allow-Origin");
+        assertThat(node.connect().get("/records", "Origin: https://proxy.example").body())
+                .contains("http.records.allowed.origins");
+        assertThat(node.connect().get("/records", "Host: rebound.example", "Via: proxy").status()).isEqualTo(403);
+    }
+
+    @Test
+    void aCallIsInterruptedWhenItsClientHasGone() throws Exception {
+        RawHttpClient client = node.connect().send(LATER);
+        FakeRecords.OpenCall open = node.records.calls.take();
+        assertThat(open.call().interrupted()).isNotDone();
+
+        client.close();
+
+        open.call().interrupted().get();
+        open.reply().complete(TestHttpNode.reply(200, ""));
+    }
+
+    @Test
+    void aStreamHasNoLengthAndEndsWithItsConnection() throws Exception {
+        Queue<String> pieces = new ArrayDeque<>(List.of("x".repeat(50_000), "end\r\n\r\n"));
+        RawHttpClient client = node.connect().send(LATER);
+
+        node.records.calls.take().reply().complete(new HttpReply(200, Map.of(), StandardCharsets.UTF_8.encode("begin"),
+                () -> completedFuture(Optional.ofNullable(pieces.poll()).map(StandardCharsets.UTF_8::encode))));
+
+        assertThat(client.readHead()).contains("Connection: close").doesNotContain("Content-Length");
+        assertThat(client.readHead()).isEqualTo("begin" + "x".repeat(50_000) + "end\r\n\r\n");
+        assertThat(client.isClosedByServer()).isTrue();
+    }
+}

@@ -1,0 +1,132 @@
+package io.tidemark.broker.rest;
+
+import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.common.system.BoundedPool;
+import java.util.concurrent.CompletableFuture;
+import io.tidemark.broker.net.DelegatedUser;
+import io.tidemark.common.status.Delegation;
+import io.tidemark.broker.rest.describe.DescribeRoutes;
+import io.tidemark.common.system.EventLoopShard;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.http.HttpApplication;
+import io.tidemark.broker.http.HttpEndpoint;
+import io.tidemark.broker.http.HttpLimits;
+import io.tidemark.broker.http.HttpReply;
+import java.util.function.IntPredicate;
+import io.tidemark.broker.rest.call.JsonReplies;
+import io.tidemark.broker.rest.client.LinkDialer;
+import io.tidemark.broker.http.LinkEnvironment;
+import java.util.List;
+import io.tidemark.broker.rest.queue.QueueRoutes;
+import io.tidemark.broker.rest.read.ReadRoutes;
+import io.tidemark.broker.http.RecordCall;
+import io.tidemark.broker.rest.call.RestCall;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.common.system.ShardGroup;
+import io.tidemark.common.system.SystemRandomness;
+import java.util.concurrent.TimeUnit;
+import io.tidemark.broker.rest.client.UserLinks;
+import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.rest.write.WriteRoutes;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** The gateway with its threads: passes each call to its route. Safe on any thread. */
+final class RestApplication {
+    /** More than the tasks that the calls on all connections can have. */
+    private static final int MAX_WAITING_TASKS = 65_536;
+    /** A worker may need tens of megabytes for the largest body or reply. */
+    private static final long HEAP_BYTES_PER_WORKER = 128L << 20;
+    private static final int CLOSE_MS = 1_000;
+
+    private final LinkEnvironment node;
+    private final String listener;
+    private final ShardGroup loops;
+    private final BoundedPool workers;
+    private final UserLinks links;
+    private final QueueRoutes queues;
+    private final List<RestRoute> routes;
+
+    /** @param listener the name of the listener by whose rules HTTP clients log in */
+    RestApplication(LinkEnvironment node, String listener, ValueSchemas registry, RestMetrics metrics, int shards,
+            long heapBytes) {
+        this.node = node;
+        this.listener = listener;
+        loops = ShardGroup.start("rest", 1, node.faults());
+        workers = new BoundedPool("rest-worker",
+                Math.clamp(heapBytes / HEAP_BYTES_PER_WORKER, 2, Math.max(2, shards)), MAX_WAITING_TASKS,
+                node.faults());
+        EventLoopShard loop = loops.shard(0);
+        links = new UserLinks(loop, node.clock(), LinkDialer.of(loop, node), metrics,
+                HttpLimits.forHeap(heapBytes).maxConnections());
+        Gateway gateway = Gateway.of(node.config().nodeId(), loop, workers, node.clock(), links, metrics,
+                heapBytes);
+        SchemaAccess schemas = new SchemaAccess(gateway, registry);
+        queues = new QueueRoutes(gateway, schemas, SystemRandomness.INSTANCE);
+        routes = routes(new DescribeRoutes(gateway, node.clusterId().get()),
+                new WriteRoutes(gateway, schemas, node.clusterId().get(), heapBytes),
+                new ReadRoutes(gateway, schemas), queues);
+    }
+
+    /** The OpenAPI file describes each of them. */
+    static List<RestRoute> routes(DescribeRoutes describe, WriteRoutes write, ReadRoutes read,
+            QueueRoutes queues) {
+        return List.of(RestRoute.of("GET /openapi.json", _ -> DescribeRoutes.openApi()),
+                RestRoute.of("GET /brokers", describe::brokers),
+                RestRoute.of("GET /topics", describe::topics),
+                RestRoute.of("GET /topics/{topic}", describe::topic),
+                RestRoute.of("GET /topics/{topic}/partitions", describe::partitions),
+                RestRoute.of("GET /topics/{topic}/partitions/{partition}", describe::partition),
+                RestRoute.of("GET /topics/{topic}/partitions/{partition}/offsets", read::offsets),
+                RestRoute.of("GET /topics/{topic}/partitions/{partition}/records", read::records),
+                RestRoute.of("POST /topics/{topic}", write::v2),
+                RestRoute.of("POST /topics/{topic}/partitions/{partition}", write::v2),
+                RestRoute.of("GET /v3/clusters", describe::clusters),
+                RestRoute.of("POST /v3/clusters/{cluster}/topics/{topic}/records", write::v3),
+                RestRoute.of("POST /queues/{group}/receive", queues::receive),
+                RestRoute.of("POST /queues/{group}/accept", call -> queues.settle(call, AcknowledgeType.ACCEPT)),
+                RestRoute.of("POST /queues/{group}/release", call -> queues.settle(call, AcknowledgeType.RELEASE)),
+                RestRoute.of("POST /queues/{group}/reject", call -> queues.settle(call, AcknowledgeType.REJECT)),
+                RestRoute.of("POST /queues/{group}/renew", call -> queues.settle(call, AcknowledgeType.RENEW)));
+    }
+
+    CompletableFuture<HttpReply> handle(RecordCall call, HttpApplication registry) {
+        return completedFuture(call).thenComposeAsync(_ -> route(call, registry), workers)
+                .exceptionally(failure -> JsonReplies.failure(RestError.of(failure)))
+                .thenApply(reply -> JsonReplies.asAccepted(reply, call.head()));
+    }
+
+    private CompletableFuture<HttpReply> route(RecordCall call, HttpApplication registry) {
+        List<String> whole = call.head().path();
+        // Confluent Cloud has v3 below /kafka.
+        List<String> path = whole.size() > 1 && whole.subList(0, 2).equals(List.of("kafka", "v3"))
+                ? whole.subList(1, whole.size()) : whole;
+        RestRoute route = find(call.head().method(), path);
+        Delegation user = new DelegatedUser(call.caller().principal(), call.caller().host(), listener)
+                .encode(node.settings().get());
+        return route.handler().apply(new RestCall(user, call, route.variables(path), registry));
+    }
+
+    private RestRoute find(String method, List<String> path) {
+        if (path.getFirst().equals("consumers"))
+            throw RestError.unsupported("Consumer instances are not served, since each would live on one node."
+                    + " Share a topic's records by POST /queues/GROUP/receive, or read a partition by"
+                    + " GET /topics/TOPIC/partitions/PARTITION/records.");
+        List<RestRoute> matching = routes.stream().filter(each -> each.matches(path)).toList();
+        if (matching.isEmpty())
+            throw new RestError(404, 404, "There is no such path; GET /openapi.json lists them.");
+        return matching.stream().filter(each -> each.method().equals(method)).findFirst()
+                .orElseThrow(() -> new RestError(405, 405, "This path has only " + matching + "."));
+    }
+
+    void onBrokersChanged(IntPredicate isAlive) {
+        loops.shard(0).dispatch(() -> links.abandonFenced(isAlive), () -> {});
+    }
+
+    void close() throws InterruptedException {
+        queues.leave().completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS).exceptionally(_ -> null).join();
+        loops.close(CLOSE_MS);
+        workers.close(CLOSE_MS);
+    }
+}

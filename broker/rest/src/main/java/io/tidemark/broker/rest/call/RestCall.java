@@ -1,0 +1,66 @@
+package io.tidemark.broker.rest.call;
+
+import io.tidemark.common.status.Delegation;
+import io.tidemark.broker.http.HttpApplication;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import io.tidemark.broker.http.RecordCall;
+
+/**
+ * A call with its user, as brokers are told of it. Its methods throw a {@link RestError} for what is malformed.
+ *
+ * @param variables the segments of the path where its route has variables
+ */
+public record RestCall(Delegation user, RecordCall http, Map<String, String> variables,
+        HttpApplication registry) {
+
+    public String variable(String name) {
+        return Objects.requireNonNull(variables.get(name), name);
+    }
+
+    public String topic() {
+        return variable("topic");
+    }
+
+    public int partition() {
+        return (int) number("The partition", variable("partition"), 0, Integer.MAX_VALUE);
+    }
+
+    public Optional<String> header(String lowerCaseName) {
+        return Optional.ofNullable(http.head().headers().get(lowerCaseName));
+    }
+
+    /** Returns the Content-Type in lower case, without its parameters. */
+    public String contentType() {
+        return header("content-type").orElse("").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the body, which must have the type {@code application/json}. */
+    public byte[] jsonBody() {
+        if (!contentType().equals(JsonReplies.JSON))
+            throw new RestError(415, 415, "The Content-Type must be " + JsonReplies.JSON + ".");
+        return http.body();
+    }
+
+    public Optional<String> parameter(String name) {
+        return http.head().query().getOrDefault(name, List.of()).stream().findFirst();
+    }
+
+    public int parameter(String name, int min, int max, int otherwise) {
+        return parameter(name).map(text -> (int) number(name, text, min, max)).orElse(otherwise);
+    }
+
+    public static long number(String name, String text, long min, long max) {
+        try {
+            long value = Long.parseLong(text);
+            if (value >= min && value <= max)
+                return value;
+        } catch (NumberFormatException _) {
+            // It gets the same error as a number that is out of range.
+        }
+        throw RestError.malformed(name + " must be a whole number from " + min + " to " + max + ".");
+    }
+}

@@ -1,0 +1,45 @@
+package io.tidemark.broker.rest.call;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.Locale;
+import io.tidemark.common.metrics.MetricFamily;
+import io.tidemark.common.metrics.MetricPage;
+import io.tidemark.common.metrics.MetricSource;
+
+/** The metrics of records over HTTP. Safe on any thread. */
+public final class RestMetrics implements MetricSource {
+    /** What has happened to a record. */
+    public enum RecordEvent {
+        WRITTEN, WRITE_FAILED, READ, RECEIVED, ACCEPTED, RELEASED, REJECTED, RENEWED, RECEIPT_FAILED
+    }
+
+    private final AtomicLongArray records = new AtomicLongArray(RecordEvent.values().length);
+    private final AtomicInteger links = new AtomicInteger();
+    private final AtomicLong retries = new AtomicLong();
+
+    public void count(RecordEvent event, long count) {
+        records.addAndGet(event.ordinal(), count);
+    }
+
+    public void countRetry() {
+        retries.incrementAndGet();
+    }
+
+    public void setLinks(int open) {
+        links.set(open);
+    }
+
+    @Override
+    public void addTo(MetricPage page) {
+        MetricFamily events = page.counter("tidemark_http_records_total",
+                "Records over HTTP, by what has happened to them.", "event");
+        for (RecordEvent each : RecordEvent.values())
+            events.add(records.get(each.ordinal()), each.name().toLowerCase(Locale.ROOT));
+        page.counter("tidemark_http_record_retries_total",
+                "Requests to brokers that were repeated for HTTP clients.").add(retries.get());
+        page.gauge("tidemark_http_record_links", "Connections to brokers on behalf of HTTP clients.")
+                .add(links.get());
+    }
+}

@@ -1,0 +1,30 @@
+package io.tidemark.broker.rest.client;
+
+import io.tidemark.common.status.Delegation;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.jspecify.annotations.Nullable;
+import io.tidemark.broker.rest.call.RestError;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.Uuid;
+
+/** A topic that a user asks for, by its name or else by its id. */
+public record TopicQuery(Delegation user, @Nullable String name, Uuid id) {
+    public static TopicQuery byName(Delegation user, String name) {
+        if (!Topic.isValid(name))
+            throw RestError.malformed("'" + name + "' is not a valid name of a topic.");
+        return new TopicQuery(user, name, Uuid.ZERO_UUID);
+    }
+
+    public static TopicQuery byId(Delegation user, Uuid id) {
+        return new TopicQuery(user, null, id);
+    }
+
+    MetadataRequestData.MetadataRequestTopic toRequest() {
+        return new MetadataRequestData.MetadataRequestTopic().setName(name).setTopicId(id);
+    }
+
+    @Override
+    public String toString() {
+        return "topic " + (name == null ? id : name);
+    }
+}

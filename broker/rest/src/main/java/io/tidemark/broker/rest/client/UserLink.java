@@ -1,0 +1,154 @@
+package io.tidemark.broker.rest.client;
+
+import org.apache.kafka.common.protocol.ApiMessage;
+import java.util.ArrayDeque;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import io.tidemark.broker.net.link.BrokerLink;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import io.tidemark.common.status.ConsolePart;
+import java.util.function.Consumer;
+import io.tidemark.common.status.Delegation;
+import java.util.Deque;
+import org.apache.kafka.common.message.FetchResponseData;
+import java.util.List;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.common.status.NodeStatusRequest;
+import org.jspecify.annotations.Nullable;
+import io.tidemark.broker.net.link.RequestLink;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.common.port.Shard;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import io.tidemark.common.status.StatusParts;
+import org.apache.kafka.common.utils.Utils;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+/**
+ * A connection to a broker that carries requests only after the broker has confirmed whose they are. It never reconnects. A
+ * request that was sent and gets no response fails {@linkplain RestError#isInDoubt in doubt}. Owned by the event loop.
+ */
+public final class UserLink implements BrokerLink.Listener {
+    /** How long a broker may take to respond. Requests that wait there have shorter timeouts of their own. */
+    static final int RESPONSE_TIMEOUT_MS = 20_000;
+
+    private record LinkCall(short version, ApiMessage request, CompletableFuture<ApiMessage> response,
+            Shard.Timer timeout) {}
+
+    private final Shard loop;
+    private final Delegation user;
+    private final int broker;
+    private final Consumer<UserLink> whenClosed;
+    /** Both are bounded by the calls in progress on the listener. */
+    private final Deque<LinkCall> unsent = new ArrayDeque<>();
+    private final Deque<LinkCall> sent = new ArrayDeque<>();
+    private final RequestLink link;
+    private boolean isDelegated;
+    private boolean isClosed;
+
+    UserLink(Shard loop, LinkDialer dialer, Delegation user, int broker, Consumer<UserLink> whenClosed) {
+        this.loop = loop;
+        this.user = user;
+        this.broker = broker;
+        this.whenClosed = whenClosed;
+        link = dialer.open(broker, this);
+    }
+
+    Delegation user() {
+        return user;
+    }
+
+    int broker() {
+        return broker;
+    }
+
+    /** Returns the number of requests without a response. */
+    int load() {
+        return unsent.size() + sent.size();
+    }
+
+    /** Sends a request. Its response completes on the event loop, and has its records in the heap. */
+    public <R extends ApiMessage> CompletableFuture<R> send(short version, ApiMessage request,
+            Class<R> responseType) {
+        loop.requireOwner(this);
+        if (isClosed)
+            return failedFuture(RestError.unavailable("The connection to broker " + broker + " has closed."));
+        LinkCall call = new LinkCall(version, request, new CompletableFuture<>(),
+                loop.schedule(RESPONSE_TIMEOUT_MS, () -> onClosed("it has not responded in time")));
+        unsent.add(call);
+        flush();
+        return call.response().thenApply(responseType::cast);
+    }
+
+    @Override
+    public void onConnected() {
+        link.send(NodeStatusApi.VERSION,
+                new NodeStatusBody(List.of(NodeStatusRequest.newBuilder().setDelegation(user).build())),
+                response -> onDelegation(new StatusParts(((NodeStatusBody) response).parts())));
+    }
+
+    private void onDelegation(StatusParts response) {
+        isDelegated = response.get(ConsolePart.class).getDelegated();
+        String refusal = response.node().getMissingRight();
+        if (isDelegated)
+            flush();
+        else
+            end(refusal.isEmpty() ? RestError.earlierRelease(broker) : new RestError(500, 500,
+                    "Broker " + broker + " does not let this node act for its users: " + refusal));
+    }
+
+    private void flush() {
+        while (isDelegated && link.canSend() && !unsent.isEmpty()) {
+            LinkCall call = unsent.remove();
+            sent.add(call);
+            link.send(call.version(), call.request(), this::onResponse);
+        }
+    }
+
+    private void onResponse(ApiMessage response) {
+        LinkCall call = sent.remove();
+        call.timeout().cancel();
+        if (response instanceof FetchResponseData fetched)
+            fetched.responses().forEach(
+                    topic -> topic.partitions().forEach(each -> each.setRecords(copy(each.records()))));
+        else if (response instanceof ShareFetchResponseData taken)
+            taken.responses().forEach(
+                    topic -> topic.partitions().forEach(each -> each.setRecords(copy(each.records()))));
+        flush();
+        call.response().complete(response);
+    }
+
+    /** The records of a response are a part of its frame, which is released soon. */
+    private static MemoryRecords copy(@Nullable BaseRecords records) {
+        return records instanceof MemoryRecords inFrame
+                ? MemoryRecords.readableRecords(ByteBuffer.wrap(Utils.toArray(inFrame.buffer())))
+                : MemoryRecords.EMPTY;
+    }
+
+    @Override
+    public void onClosed(String why) {
+        end(RestError.unavailable("The connection to broker " + broker + " has failed: " + why + "."));
+    }
+
+    public void close() {
+        onClosed("this node has closed it");
+    }
+
+    private void end(RestError error) {
+        if (isClosed)
+            return;
+        isClosed = true;
+        link.close();
+        whenClosed.accept(this);
+        fail(sent, RestError.inDoubt(error.message()));
+        fail(unsent, error);
+    }
+
+    private static void fail(Deque<LinkCall> calls, RestError error) {
+        for (LinkCall each = calls.poll(); each != null; each = calls.poll()) {
+            each.timeout().cancel();
+            each.response().completeExceptionally(error);
+        }
+    }
+}

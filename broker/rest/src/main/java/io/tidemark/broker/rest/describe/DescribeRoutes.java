@@ -1,0 +1,119 @@
+package io.tidemark.broker.rest.describe;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.http.HttpReply;
+import java.io.IOException;
+import java.io.InputStream;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.tidemark.broker.rest.call.JsonReplies;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.message.MetadataResponseData;
+import java.util.Objects;
+import io.tidemark.broker.rest.call.RestCall;
+import io.tidemark.broker.rest.client.TopicQuery;
+import io.tidemark.broker.rest.client.TopicRoute;
+import java.io.UncheckedIOException;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Describes the cluster and its topics. Safe on any thread. */
+public record DescribeRoutes(Gateway gateway, String clusterId) {
+    public static CompletableFuture<HttpReply> openApi() {
+        try (InputStream file = Objects.requireNonNull(DescribeRoutes.class.getResourceAsStream("openapi.json"))) {
+            return completedFuture(new HttpReply(JsonReplies.OK, Map.of("Content-Type", JsonReplies.JSON),
+                    ByteBuffer.wrap(file.readAllBytes())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public CompletableFuture<HttpReply> clusters(RestCall call) {
+        return completedFuture(JsonReplies.ok(json -> {
+            json.writeStartObject();
+            json.writeStringField("kind", "KafkaClusterList");
+            json.writeArrayFieldStart("data");
+            json.writeStartObject();
+            json.writeStringField("kind", "KafkaCluster");
+            json.writeStringField("cluster_id", clusterId);
+            json.writeEndObject();
+            json.writeEndArray();
+            json.writeEndObject();
+        }));
+    }
+
+    public CompletableFuture<HttpReply> brokers(RestCall call) {
+        return reply(gateway.metadata(call.user(), List.of()), cluster -> json -> {
+            json.writeStartObject();
+            json.writeArrayFieldStart("brokers");
+            for (MetadataResponseData.MetadataResponseBroker each : cluster.brokers())
+                json.writeNumber(each.nodeId());
+            json.writeEndArray();
+            json.writeEndObject();
+        });
+    }
+
+    public CompletableFuture<HttpReply> topics(RestCall call) {
+        return reply(gateway.metadata(call.user(), null), cluster -> json -> {
+            json.writeStartArray();
+            for (MetadataResponseData.MetadataResponseTopic each : cluster.topics()) {
+                if (!each.isInternal())
+                    json.writeString(each.name());
+            }
+            json.writeEndArray();
+        });
+    }
+
+    public CompletableFuture<HttpReply> topic(RestCall call) {
+        return reply(route(call), topic -> json -> {
+            json.writeStartObject();
+            json.writeStringField("name", topic.name());
+            json.writeFieldName("partitions");
+            writePartitions(json, topic);
+            json.writeEndObject();
+        });
+    }
+
+    public CompletableFuture<HttpReply> partitions(RestCall call) {
+        return reply(route(call), topic -> json -> writePartitions(json, topic));
+    }
+
+    public CompletableFuture<HttpReply> partition(RestCall call) {
+        return reply(route(call), topic -> json -> writePartition(json, topic.partition(call.partition())));
+    }
+
+    private CompletableFuture<TopicRoute> route(RestCall call) {
+        return gateway.route(TopicQuery.byName(call.user(), call.topic()));
+    }
+
+    private <T> CompletableFuture<HttpReply> reply(CompletableFuture<T> found,
+            Function<T, JsonReplies.JsonContent> content) {
+        return found.thenApplyAsync(content.andThen(JsonReplies::ok), gateway.workers());
+    }
+
+    private static void writePartitions(JsonGenerator json, TopicRoute topic) throws IOException {
+        json.writeStartArray();
+        for (MetadataResponseData.MetadataResponsePartition each : topic.partitions())
+            writePartition(json, each);
+        json.writeEndArray();
+    }
+
+    private static void writePartition(JsonGenerator json,
+            MetadataResponseData.MetadataResponsePartition partition) throws IOException {
+        json.writeStartObject();
+        json.writeNumberField("partition", partition.partitionIndex());
+        json.writeNumberField("leader", partition.leaderId());
+        json.writeArrayFieldStart("replicas");
+        for (int each : partition.replicaNodes()) {
+            json.writeStartObject();
+            json.writeNumberField("broker", each);
+            json.writeBooleanField("leader", each == partition.leaderId());
+            json.writeBooleanField("in_sync", partition.isrNodes().contains(each));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+}

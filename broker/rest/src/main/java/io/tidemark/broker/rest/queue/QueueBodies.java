@@ -1,0 +1,59 @@
+package io.tidemark.broker.rest.queue;
+
+import io.tidemark.broker.rest.read.FieldFormat;
+import java.io.IOException;
+import io.tidemark.broker.rest.call.JsonBody;
+import java.util.List;
+import io.tidemark.broker.rest.read.ReadOptions;
+
+/** Reads the bodies of the routes for queues. */
+final class QueueBodies {
+    /** So many fit into one request to a leader. */
+    static final int MAX_RECEIPTS = 1_000;
+
+    record ReceiveRequest(String topic, ReadOptions options) {}
+
+    private QueueBodies() {}
+
+    static ReceiveRequest receive(byte[] body) {
+        return JsonBody.readOne(body, QueueBodies::receive);
+    }
+
+    private static ReceiveRequest receive(JsonBody json) throws IOException {
+        String topic = null;
+        int maxRecords = 1;
+        int maxBytes = ReadOptions.MAX_BYTES;
+        int timeoutMs = ReadOptions.DEFAULT_TIMEOUT_MS;
+        FieldFormat keys = FieldFormat.STRING;
+        FieldFormat values = FieldFormat.STRING;
+        while (json.nextField()) {
+            switch (json.fieldName()) {
+                case "topic" -> topic = json.text();
+                case "max_records" -> maxRecords = json.number(1, ReadOptions.MAX_RECORDS);
+                case "max_bytes" -> maxBytes = json.number(1, ReadOptions.MAX_BYTES);
+                case "timeout" -> timeoutMs = json.number(0, ReadOptions.MAX_TIMEOUT_MS);
+                case "key_format" -> keys = FieldFormat.parse("key_format", json.text());
+                case "format" -> values = FieldFormat.parse("format", json.text());
+                default -> throw json.unknownField("topic, max_records, max_bytes, timeout, format and key_format");
+            }
+        }
+        if (topic == null)
+            throw json.invalid("needs a topic");
+        return new ReceiveRequest(topic, new ReadOptions(maxRecords, maxBytes, timeoutMs, keys, values));
+    }
+
+    static List<Receipt> receipts(byte[] body, String group) {
+        return JsonBody.readOne(body, json -> {
+            List<Receipt> receipts = null;
+            while (json.nextField()) {
+                if (!json.fieldName().equals("receipts") || receipts != null)
+                    throw json.invalid("is unexpected; the body has only one array 'receipts'");
+                receipts = json.array(MAX_RECEIPTS, each -> Receipt.decode(each.text(), group)
+                        .orElseThrow(() -> each.invalid("is not a receipt of this group")));
+            }
+            if (receipts == null)
+                throw json.invalid("needs an array 'receipts'");
+            return receipts;
+        });
+    }
+}

@@ -1,0 +1,159 @@
+package io.tidemark.broker.rest.queue;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import io.tidemark.common.status.Delegation;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import io.tidemark.broker.rest.client.Gateway;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.tidemark.broker.rest.call.RestError;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * This node as a member of a share group, for all of its receivers of one topic. So the group exists, does not count as
+ * abandoned, and cannot be reset meanwhile.
+ *
+ * <p>It subscribes only until the coordinator has stored the state of the topic's partitions. A member that stayed subscribed
+ * would take partitions away from the group's native consumers, and its receivers read all partitions anyway.
+ *
+ * <p>Owned by the event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // The callbacks handle failures.
+final class QueueMember {
+    static final int IDLE_MS = 60_000;
+    /** The first member of a cluster waits until two internal topics are created. */
+    static final int JOIN_TIMEOUT_MS = 20_000;
+    private static final int MIN_PAUSE_MS = 20;
+    private static final int MAX_JOIN_PAUSE_MS = 250;
+    private static final int MAX_PAUSE_MS = 5_000;
+    private static final short FIND_COORDINATOR_VERSION = 3;
+    private static final short HEARTBEAT_VERSION = 1;
+    private static final int JOINING = 0;
+    private static final int LEAVING = -1;
+    private static final int UNKNOWN = -1;
+
+    private final Gateway gateway;
+    private final String group;
+    private final String topic;
+    private final String id;
+    private final Consumer<QueueMember> whenEnded;
+    private final CompletableFuture<QueueMember> joined = new CompletableFuture<>();
+    /** The latest user whose rights a broker has confirmed, or else the one who has asked first. */
+    private Delegation user;
+    private long endMs;
+    private int epoch = JOINING;
+    private int coordinator = UNKNOWN;
+    private int pauseMs = MIN_PAUSE_MS;
+    private boolean needsState = true;
+    private boolean isEnded;
+
+    QueueMember(Gateway gateway, Delegation user, String group, String topic, String id,
+            Consumer<QueueMember> whenEnded) {
+        this.gateway = gateway;
+        this.user = user;
+        this.group = group;
+        this.topic = topic;
+        this.id = id;
+        this.whenEnded = whenEnded;
+        endMs = gateway.nowMs() + JOIN_TIMEOUT_MS;
+        gateway.loop().execute(this::heartbeat);
+    }
+
+    Delegation user() {
+        return user;
+    }
+
+    /** Completes on the event loop once the partitions have a state. */
+    CompletableFuture<QueueMember> joined() {
+        return joined;
+    }
+
+    /** Keeps the membership for a user whom a leader has just served. */
+    void usedBy(Delegation served) {
+        user = served;
+        endMs = gateway.nowMs() + IDLE_MS;
+    }
+
+    /** Subscribes again with the next heartbeat: the topic has new partitions, or was created again. */
+    void onStateMissing() {
+        needsState = true;
+    }
+
+    private void heartbeat() {
+        if (isEnded)
+            return;
+        if (gateway.nowMs() >= endMs) {
+            leave(RestError.unavailable("The group's coordinator has not prepared the topic yet; try again."));
+            return;
+        }
+        boolean subscribes = needsState;
+        findCoordinator()
+                .thenCompose(_ -> send(new ShareGroupHeartbeatRequestData().setMemberEpoch(epoch)
+                        .setSubscribedTopicNames(subscribes ? List.of(topic) : List.of())))
+                .thenAccept(response -> onResponse(response, subscribes))
+                .exceptionally(failure -> onFailure(RestError.of(failure)));
+    }
+
+    private CompletableFuture<Void> findCoordinator() {
+        if (coordinator != UNKNOWN)
+            return completedFuture(null);
+        return gateway.call(user, gateway.nodeId(), FIND_COORDINATOR_VERSION,
+                new FindCoordinatorRequestData().setKey(group), FindCoordinatorResponseData.class)
+                .thenAccept(response -> {
+                    RestError.check(response.errorCode(), response.errorMessage());
+                    coordinator = response.nodeId();
+                });
+    }
+
+    private CompletableFuture<ShareGroupHeartbeatResponseData> send(ShareGroupHeartbeatRequestData request) {
+        return gateway.call(user, coordinator, HEARTBEAT_VERSION, request.setGroupId(group).setMemberId(id),
+                ShareGroupHeartbeatResponseData.class);
+    }
+
+    private void onResponse(ShareGroupHeartbeatResponseData response, boolean hasSubscribed) {
+        RestError.check(response.errorCode(), response.errorMessage());
+        epoch = response.memberEpoch();
+        if (!hasSubscribed) {
+            pauseMs = MIN_PAUSE_MS;
+            gateway.loop().schedule(Math.min(response.heartbeatIntervalMs(), MAX_PAUSE_MS), this::heartbeat);
+        } else if (response.assignment() == null || response.assignment().topicPartitions().isEmpty()) {
+            retry();
+        } else {
+            needsState = false;
+            gateway.loop().execute(this::heartbeat);
+            if (!joined.isDone())
+                usedBy(user);
+            joined.complete(this);
+        }
+    }
+
+    /** After any other error than a temporary one, the next call joins as a new member. */
+    private @Nullable Void onFailure(RestError error) {
+        if (error.isTemporary() && (joined.isDone() || gateway.nowMs() + MAX_JOIN_PAUSE_MS < endMs)) {
+            coordinator = UNKNOWN;
+            retry();
+        } else {
+            leave(error);
+        }
+        return null;
+    }
+
+    private void retry() {
+        gateway.loop().schedule(pauseMs, this::heartbeat);
+        pauseMs = Math.min(2 * pauseMs, joined.isDone() ? MAX_PAUSE_MS : MAX_JOIN_PAUSE_MS);
+    }
+
+    /** Leaves the group; if that fails, the coordinator's session timeout does it. */
+    CompletableFuture<?> leave(RestError forJoiners) {
+        boolean isMember = !isEnded && epoch != JOINING && coordinator != UNKNOWN;
+        isEnded = true;
+        whenEnded.accept(this);
+        joined.completeExceptionally(forJoiners);
+        return isMember ? send(new ShareGroupHeartbeatRequestData().setMemberEpoch(LEAVING))
+                : completedFuture(null);
+    }
+}

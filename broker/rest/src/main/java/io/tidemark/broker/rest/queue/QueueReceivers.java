@@ -1,0 +1,83 @@
+package io.tidemark.broker.rest.queue;
+
+import java.util.concurrent.CompletableFuture;
+import io.tidemark.common.status.Delegation;
+import io.tidemark.broker.rest.client.Gateway;
+import java.util.HashMap;
+import io.tidemark.broker.http.HttpReply;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.tidemark.common.port.Randomness;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.client.TopicQuery;
+import org.apache.kafka.common.Uuid;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+/** The members and the receivers of this node. Owned by the event loop. */
+final class QueueReceivers {
+    /** Beyond this many receivers, a call for another group, topic or user is refused until some are idle. */
+    static final int MAX_RECEIVERS = 4_096;
+
+    private record TopicOfGroup(String group, String topic) {}
+
+    private record ReceiverKey(String group, TopicQuery topic) {}
+
+    private final Gateway gateway;
+    private final Randomness randomness;
+    private final Map<TopicOfGroup, QueueMember> members = new HashMap<>();
+    private final Map<ReceiverKey, QueueReceiver> receivers = new HashMap<>();
+
+    QueueReceivers(Gateway gateway, Randomness randomness) {
+        this.gateway = gateway;
+        this.randomness = randomness;
+    }
+
+    /** Returns the reply with the records that a call gets; empty if it gets none. Safe on any thread. */
+    CompletableFuture<Optional<HttpReply>> receive(String group, TopicQuery topic, PendingReceive call) {
+        return gateway.retrying(topic, CompletableFuture::completedFuture)
+                .thenCompose(route -> gateway.onLoop(() -> join(topic.user(), new TopicOfGroup(group, route.name())))
+                        .thenCompose(member -> {
+                            receiver(new ReceiverKey(group, topic), member).receive(call, member, route);
+                            return call.result();
+                        }));
+    }
+
+    /** Users share a member, but not the failure of one of them to join. Leaders check the rights of each. */
+    private CompletableFuture<QueueMember> join(Delegation user, TopicOfGroup key) {
+        if (!members.containsKey(key))
+            requireRoom(members.size());
+        QueueMember member = members.computeIfAbsent(key,
+                _ -> new QueueMember(gateway, user, key.group(), key.topic(),
+                        new Uuid(randomness.nextLong(), randomness.nextLong()).toString(),
+                        ended -> members.remove(key, ended)));
+        return member.joined().exceptionallyCompose(
+                failure -> member.user().equals(user) || RestError.of(failure).isTemporary() ? failedFuture(failure)
+                        : join(user, key));
+    }
+
+    private QueueReceiver receiver(ReceiverKey key, QueueMember member) {
+        if (!receivers.containsKey(key))
+            requireRoom(receivers.size());
+        return receivers.computeIfAbsent(key, _ -> new QueueReceiver(gateway, key.topic(), key.group(), member,
+                randomness, () -> receivers.remove(key)));
+    }
+
+    private static void requireRoom(int count) {
+        if (count >= MAX_RECEIVERS)
+            throw RestError.unavailable("This node serves its limit of " + MAX_RECEIVERS + " receivers; try again.");
+    }
+
+    /** Keeps a membership while its records are being processed. */
+    void onSettled(Delegation user, String group, String topic) {
+        QueueMember member = members.get(new TopicOfGroup(group, topic));
+        if (member != null && member.joined().isDone())
+            member.usedBy(user);
+    }
+
+    CompletableFuture<Void> leave() {
+        return CompletableFuture.allOf(List.copyOf(members.values()).stream()
+                .map(each -> each.leave(RestError.unavailable("This node is stopping.")))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+}

@@ -1,0 +1,122 @@
+package io.tidemark.broker.rest.queue;
+
+import io.tidemark.broker.share.partition.AcknowledgeType;
+import java.util.concurrent.CompletableFuture;
+import io.tidemark.broker.rest.read.FetchedRecord;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.rest.call.JsonReplies;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import io.tidemark.common.port.Randomness;
+import io.tidemark.broker.rest.read.RecordRenderer;
+import io.tidemark.broker.rest.call.RestCall;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.rest.client.TopicQuery;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** The routes of queues. Called on the workers. */
+public final class QueueRoutes {
+    private static final int MAX_GROUP_CHARS = 1_000;
+
+    private final Gateway gateway;
+    private final SchemaAccess schemas;
+    private final QueueReceivers receivers;
+
+    /** @param randomness makes the ids of locks; used on the event loop */
+    public QueueRoutes(Gateway gateway, SchemaAccess schemas, Randomness randomness) {
+        this.gateway = gateway;
+        this.schemas = schemas;
+        receivers = new QueueReceivers(gateway, randomness);
+    }
+
+    public CompletableFuture<HttpReply> receive(RestCall call) {
+        String group = group(call);
+        QueueBodies.ReceiveRequest request = QueueBodies.receive(call.jsonBody());
+        PendingReceive pending = new PendingReceive(request.options(),
+                gateway.nowMs() + request.options().timeoutMs(), taken -> deliver(call, request, taken),
+                call.http().interrupted(), new CompletableFuture<>());
+        return receivers.receive(group, TopicQuery.byName(call.user(), request.topic()), pending)
+                .thenApply(reply -> reply.orElseGet(() -> JsonReplies.ok(json -> json.writeRaw("{\"records\":[]}"))));
+    }
+
+    private static String group(RestCall call) {
+        if (call.variable("group").length() > MAX_GROUP_CHARS)
+            throw RestError.malformed("The name of a group may have at most " + MAX_GROUP_CHARS + " characters.");
+        return call.variable("group");
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // A gap that is not settled comes again when its lock expires.
+    private CompletableFuture<Optional<HttpReply>> deliver(RestCall call, QueueBodies.ReceiveRequest request,
+            TakenBatches taken) {
+        List<FetchedRecord> records = taken.decode();
+        List<Receipt> gaps = taken.gaps(records);
+        if (!gaps.isEmpty())
+            settlement(call, AcknowledgeType.GAP).run(gaps);
+        if (records.isEmpty())
+            return completedFuture(Optional.empty());
+        gateway.metrics().count(RestMetrics.RecordEvent.RECEIVED, records.size());
+        RecordRenderer renderer = request.options().renderer(request.topic());
+        return renderer.prepare(schemas, call, records).thenApplyAsync(_ -> Optional.of(JsonReplies.ok(json -> {
+            json.writeStartObject();
+            json.writeArrayFieldStart("records");
+            for (FetchedRecord each : records) {
+                json.writeStartObject();
+                json.writeStringField("receipt", taken.receipt(each).encode(group(call)));
+                json.writeNumberField("delivery_count", taken.deliveryCount(each));
+                renderer.writeFields(json, each);
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeNumberField("lock_ms", taken.lockMs());
+            json.writeEndObject();
+        })), gateway.workers());
+    }
+
+    private Settlement settlement(RestCall call, AcknowledgeType type) {
+        return new Settlement(gateway, receivers, call.user(), group(call), type);
+    }
+
+    public CompletableFuture<HttpReply> settle(RestCall call, AcknowledgeType type) {
+        List<Receipt> receipts = QueueBodies.receipts(call.jsonBody(), group(call));
+        Settlement settlement = settlement(call, type);
+        return settlement.run(receipts).thenApplyAsync(_ -> reply(settlement, receipts, type), gateway.workers());
+    }
+
+    private HttpReply reply(Settlement settlement, List<Receipt> receipts, AcknowledgeType type) {
+        List<RestError> errors = receipts.stream().map(settlement::errorOf).filter(Objects::nonNull).toList();
+        gateway.metrics().count(eventOf(type), receipts.size() - errors.size());
+        gateway.metrics().count(RestMetrics.RecordEvent.RECEIPT_FAILED, errors.size());
+        RestError failure = JsonReplies.summary(errors, receipts.size(), "receipts");
+        return JsonReplies.of(failure, json -> {
+            json.writeStartObject();
+            JsonReplies.writeError(json, failure);
+            json.writeArrayFieldStart("results");
+            for (Receipt each : receipts) {
+                RestError error = settlement.errorOf(each);
+                json.writeNumber(error == null ? JsonReplies.OK : error.code());
+            }
+            json.writeEndArray();
+            if (type == AcknowledgeType.RENEW && errors.size() < receipts.size())
+                json.writeNumberField("lock_ms", settlement.lockMs());
+            json.writeEndObject();
+        });
+    }
+
+    private static RestMetrics.RecordEvent eventOf(AcknowledgeType type) {
+        return switch (type) {
+            case ACCEPT, GAP -> RestMetrics.RecordEvent.ACCEPTED;
+            case RELEASE -> RestMetrics.RecordEvent.RELEASED;
+            case REJECT -> RestMetrics.RecordEvent.REJECTED;
+            case RENEW -> RestMetrics.RecordEvent.RENEWED;
+        };
+    }
+
+    /** Leaves all groups, since the node is stopping. Safe on any thread. */
+    public CompletableFuture<Void> leave() {
+        return gateway.onLoop(receivers::leave);
+    }
+}

@@ -1,0 +1,84 @@
+package io.tidemark.broker.rest.read;
+
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import io.tidemark.broker.rest.client.Gateway;
+import org.apache.kafka.common.IsolationLevel;
+import java.util.List;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.client.TopicQuery;
+import io.tidemark.broker.rest.client.TopicRoute;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * The requests of one user for one partition. Safe on any thread.
+ *
+ * @param isCommitted whether the user reads only the records of committed transactions
+ */
+record PartitionRequests(Gateway gateway, TopicQuery topic, int partition, boolean isCommitted) {
+    static final long EARLIEST = ListOffsetsRequest.EARLIEST_TIMESTAMP;
+    static final long LATEST = ListOffsetsRequest.LATEST_TIMESTAMP;
+    private static final short FETCH_VERSION = 13;
+    private static final short LIST_OFFSETS_VERSION = 7;
+
+    /** Returns {@link #EARLIEST} or {@link #LATEST} as an offset, and any other offset as it is. */
+    CompletableFuture<Long> resolve(long position) {
+        if (position >= 0)
+            return completedFuture(position);
+        return gateway.retrying(topic, route -> gateway
+                .call(topic.user(), route.leader(partition), LIST_OFFSETS_VERSION, listing(route, position),
+                        ListOffsetsResponseData.class)
+                .thenApply(response -> {
+                    ListOffsetsResponseData.ListOffsetsPartitionResponse found = response.topics().getFirst()
+                            .partitions().getFirst();
+                    RestError.check(found.errorCode(), null);
+                    return found.offset();
+                }));
+    }
+
+    private ListOffsetsRequestData listing(TopicRoute route, long position) {
+        return new ListOffsetsRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
+                .setIsolationLevel(isolationLevel())
+                .setTopics(List.of(new ListOffsetsRequestData.ListOffsetsTopic().setName(route.name())
+                        .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()
+                                .setPartitionIndex(partition).setTimestamp(position)))));
+    }
+
+    private byte isolationLevel() {
+        return (isCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED).id();
+    }
+
+    /** Fetches once, without a session. */
+    CompletableFuture<FetchResponseData.PartitionData> fetch(TopicRoute route, long offset, int maxBytes,
+            int maxWaitMs) {
+        FetchRequestData request = new FetchRequestData().setMinBytes(1).setMaxBytes(maxBytes)
+                .setMaxWaitMs(maxWaitMs).setIsolationLevel(isolationLevel())
+                .setTopics(List.of(new FetchRequestData.FetchTopic().setTopicId(route.id())
+                        .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartition(partition)
+                                .setFetchOffset(offset).setPartitionMaxBytes(maxBytes)))));
+        return gateway.call(topic.user(), route.leader(partition), FETCH_VERSION, request, FetchResponseData.class)
+                .thenApply(response -> partitionOf(response, offset));
+    }
+
+    private static FetchResponseData.PartitionData partitionOf(FetchResponseData response, long offset) {
+        RestError.check(response.errorCode(), null);
+        if (response.responses().isEmpty())
+            throw RestError.throttled(response.throttleTimeMs());
+        FetchResponseData.PartitionData data = response.responses().getFirst().partitions().getFirst();
+        if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code())
+            throw new RestError(416, 416, "The partition has no offset " + offset
+                    + ": it was deleted, or is beyond the end. Begin with offset=earliest or offset=latest.");
+        RestError.check(data.errorCode(), null);
+        return data;
+    }
+
+    /** Returns the offset up to which the user can read. */
+    long endOffset(FetchResponseData.PartitionData data) {
+        return isCommitted ? data.lastStableOffset() : data.highWatermark();
+    }
+}

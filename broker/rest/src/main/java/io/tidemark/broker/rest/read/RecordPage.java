@@ -1,0 +1,48 @@
+package io.tidemark.broker.rest.read;
+
+import org.apache.kafka.common.message.FetchResponseData;
+import java.io.IOException;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.util.List;
+import io.tidemark.replication.record.RecordBatch;
+
+/**
+ * The records of one fetch, ready to be rendered.
+ *
+ * @param nextOffset where the reader continues; markers and aborted records move it, too
+ * @param endOffset up to which the reader could read at the time
+ */
+record RecordPage(List<FetchedRecord> records, long nextOffset, long endOffset, RecordRenderer renderer) {
+    static RecordPage of(PartitionRequests source, FetchResponseData.PartitionData data, long offset,
+            ReadOptions options, RecordRenderer renderer) {
+        BatchDecoder decoder = new BatchDecoder();
+        AbortedBatches aborted = new AbortedBatches(data.abortedTransactions());
+        long next = offset;
+        for (RecordBatch batch : BatchDecoder.batches(data.records())) {
+            long reached = !aborted.advance(batch) ? batch.nextOffset()
+                    : decoder.decode(source.partition(), batch, each -> each >= offset, options.maxRecords(),
+                            options.maxBytes());
+            next = Math.max(next, reached);
+            if (reached < batch.nextOffset())
+                break;
+        }
+        return new RecordPage(decoder.records(), next, source.endOffset(data), renderer);
+    }
+
+    void writeReply(JsonGenerator json) throws IOException {
+        json.writeStartObject();
+        json.writeArrayFieldStart("records");
+        for (FetchedRecord each : records)
+            writeRecord(json, each);
+        json.writeEndArray();
+        json.writeNumberField("next_offset", nextOffset);
+        json.writeNumberField("end_offset", endOffset);
+        json.writeEndObject();
+    }
+
+    void writeRecord(JsonGenerator json, FetchedRecord record) throws IOException {
+        json.writeStartObject();
+        renderer.writeFields(json, record);
+        json.writeEndObject();
+    }
+}

@@ -1,0 +1,29 @@
+package io.tidemark.broker.rest.write;
+
+import java.nio.ByteBuffer;
+import io.tidemark.broker.rest.call.JsonSlice;
+import java.util.Map;
+import java.util.Objects;
+import io.tidemark.broker.rest.schema.SchemaQuery;
+import java.nio.charset.StandardCharsets;
+import io.tidemark.broker.rest.schema.UsableSchema;
+
+/** How the data of a key or a value becomes its bytes. */
+sealed interface FieldEncoding {
+    /** The encodings without a schema, by their names in v3. */
+    enum Schemaless implements FieldEncoding {
+        BINARY, JSON, STRING
+    }
+
+    record BySchema(SchemaQuery query) implements FieldEncoding {}
+
+    default ByteBuffer encode(JsonSlice data, Map<SchemaQuery, UsableSchema> schemas) {
+        return switch (this) {
+            case Schemaless.BINARY -> data.base64();
+            case Schemaless.JSON -> data.raw();
+            case Schemaless.STRING -> data.utf8();
+            case BySchema(SchemaQuery query) -> Objects.requireNonNull(schemas.get(query))
+                    .encode(StandardCharsets.UTF_8.decode(data.raw()).toString());
+        };
+    }
+}

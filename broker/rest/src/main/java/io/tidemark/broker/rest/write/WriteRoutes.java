@@ -1,0 +1,107 @@
+package io.tidemark.broker.rest.write;
+
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.http.HttpReply;
+import java.util.List;
+import java.util.Map;
+import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.broker.rest.call.RestCall;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.rest.schema.SchemaQuery;
+import java.util.Set;
+import java.util.function.Supplier;
+import io.tidemark.broker.rest.client.TopicQuery;
+import io.tidemark.broker.rest.schema.UsableSchema;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** The routes that write. Called on the workers. */
+public final class WriteRoutes {
+    /** Twice the limit of a body: the defaults of a schema can make a value larger than its JSON. */
+    static final int MAX_ENCODED_BYTES = 8 << 20;
+    /** The heap of the objects for a record or a header, with its part of the reply. */
+    private static final int HEAP_BYTES_PER_OBJECT = 400;
+    private static final int HEAP_SHARE = 8;
+
+    private final Gateway gateway;
+    private final SchemaAccess schemas;
+    private final String clusterId;
+    /** The records in progress. Their bodies are in the listener's budget. */
+    private final MemoryBudget budget;
+    private final AtomicInteger turns = new AtomicInteger();
+
+    public WriteRoutes(Gateway gateway, SchemaAccess schemas, String clusterId, long heapBytes) {
+        this.gateway = gateway;
+        this.schemas = schemas;
+        this.clusterId = clusterId;
+        budget = new MemoryBudget(heapBytes / HEAP_SHARE);
+    }
+
+    public CompletableFuture<HttpReply> v2(RestCall call) {
+        int partition = call.variables().containsKey("partition") ? call.partition()
+                : SubmittedRecord.ANY_PARTITION;
+        return write(call, new V2Body(call.contentType(), call.topic(), partition).read(call.http().body()),
+                WriteResults::toV2);
+    }
+
+    public CompletableFuture<HttpReply> v3(RestCall call) {
+        if (!call.variable("cluster").equals(clusterId))
+            throw new RestError(404, 404, "This is the cluster " + clusterId + ".");
+        return write(call, new V3Body(call.topic()).read(call.jsonBody()),
+                results -> results.toV3(clusterId, call.topic()));
+    }
+
+    private CompletableFuture<HttpReply> write(RestCall call, List<SubmittedRecord> submitted,
+            Function<WriteResults, HttpReply> reply) {
+        TopicQuery topic = TopicQuery.byName(call.user(), call.topic());
+        Set<SchemaQuery> queries = SubmittedRecord.schemasOf(submitted);
+        long objects = submitted.size() + submitted.stream().mapToLong(each -> each.headers().size()).sum();
+        Function<Map<SchemaQuery, UsableSchema>, CompletableFuture<HttpReply>> send = found -> send(topic,
+                new WriteResults(submitted, found, encode(submitted, found)), reply);
+        // The topic comes first, so that a misspelled one registers no schema.
+        return within(HEAP_BYTES_PER_OBJECT * objects, () -> queries.isEmpty() ? send.apply(Map.of())
+                : gateway.route(topic).thenCompose(_ -> schemas.resolve(call, queries, (_, error) -> {
+                    throw error;
+                })).thenComposeAsync(send, gateway.workers()));
+    }
+
+    private List<OutgoingRecord> encode(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSchema> found) {
+        List<OutgoingRecord> records = new ArrayList<>(submitted.size());
+        long wallMs = gateway.clock().wallMs();
+        long bytes = 0;
+        for (SubmittedRecord each : submitted) {
+            records.add(each.encode(records.size(), found, wallMs));
+            bytes += records.getLast().maxBytes;
+            if (bytes > MAX_ENCODED_BYTES)
+                throw RestError.tooLarge("The encoded records are larger than " + MAX_ENCODED_BYTES + " bytes.");
+        }
+        return records;
+    }
+
+    /** Counts the records twice: as they are encoded, and in their batches. */
+    private CompletableFuture<HttpReply> send(TopicQuery topic, WriteResults results,
+            Function<WriteResults, HttpReply> reply) {
+        List<OutgoingRecord> records = results.records();
+        return within(2 * records.stream().mapToLong(each -> each.maxBytes).sum(),
+                () -> new TopicWrite(gateway, topic).write(records, turns.getAndIncrement())
+                        .thenApplyAsync(_ -> {
+                            int failed = results.errors().size();
+                            gateway.metrics().count(RestMetrics.RecordEvent.WRITTEN, records.size() - failed);
+                            gateway.metrics().count(RestMetrics.RecordEvent.WRITE_FAILED, failed);
+                            return reply.apply(results);
+                        }, gateway.workers()));
+    }
+
+    /** Runs a step whose memory exists already, so it is admitted unless the budget is used up. */
+    private CompletableFuture<HttpReply> within(long heapBytes, Supplier<CompletableFuture<HttpReply>> step) {
+        if (!budget.admits(1))
+            throw RestError.unavailable("Too many records are being written; try again.");
+        budget.add(heapBytes);
+        return completedFuture(step).thenCompose(Supplier::get).whenComplete((_, _) -> budget.add(-heapBytes));
+    }
+}

@@ -1,0 +1,187 @@
+package io.tidemark.broker.node;
+
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.junit.jupiter.api.AfterAll;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+import java.time.Duration;
+import io.tidemark.common.admin.health.HealthFinding;
+import com.fasterxml.jackson.databind.JsonNode;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.NewPartitions;
+import java.util.Objects;
+import java.nio.file.Path;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
+import io.tidemark.common.admin.health.ShareGroupDiagnosis;
+import io.tidemark.common.admin.health.read.ShareGroupReader;
+import org.apache.kafka.clients.admin.ShareMemberDescription;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static io.tidemark.broker.node.RecordsNode.JSON;
+import static io.tidemark.broker.node.RecordsNode.ROOT;
+import static io.tidemark.broker.node.RecordsNode.values;
+
+import io.tidemark.broker.node.RecordsNode.Answer;
+
+/** Receives and settles over HTTP on a real node. Each test has a group with the name of its topic. */
+@Timeout(60)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class QueuesOverHttpTest {
+    private static final int PATIENT_MS = 30_000;
+
+    private RecordsNode node;
+
+    @BeforeAll
+    void startNode(@TempDir Path root) throws Exception {
+        node = new RecordsNode(root);
+    }
+
+    @AfterAll
+    void stopNode() throws InterruptedException {
+        node.stop();
+    }
+
+    @Test
+    void eachVerbHasItsEffectOnceAndEachReceiptItsOwnResult() throws Exception {
+        createQueue("verbs", 1, 30_000);
+        node.write("verbs", 0, "accepted", "released", "rejected", "renewed", "later");
+
+        JsonNode first = receive(ROOT, "verbs", 4, 0).get().ok();
+        assertThat(values(first)).as("a group's first call, which does not wait").hasSize(4);
+        List<String> receipts = first.findValuesAsText("receipt");
+        settle(ROOT, "verbs", "accept", receipts.get(0), receipts.get(0)).ok();
+        settle(ROOT, "verbs", "release", receipts.get(1)).ok();
+        settle(ROOT, "verbs", "reject", receipts.get(2)).ok();
+        assertThat(settle(ROOT, "verbs", "renew", receipts.get(3)).ok().path("lock_ms").asInt()).isEqualTo(30_000);
+
+        JsonNode second = receive(ROOT, "verbs", 10, PATIENT_MS).get().ok();
+        assertThat(values(second)).containsExactly("released", "later");
+        assertThat(second.findValuesAsText("delivery_count")).containsExactly("2", "1");
+        Answer again = settle(ROOT, "verbs", "accept", receipts.toArray(String[]::new));
+        again.assertFails(409, "3 of 4 receipts failed");
+        assertThat(again.json().path("results")).hasToString("[40901,40901,40901,200]");
+        settle(ROOT, "verbs", "accept", second.findValuesAsText("receipt").toArray(String[]::new)).ok();
+    }
+
+    @Test
+    void anExpiredReceiptDecidesNoLaterDeliveryAndExplainNamesTheExpiry() throws Exception {
+        createQueue("late", 2, 1_000);
+        node.write("late", 0, "slow");
+        String expired = receive(ROOT, "late", 1, PATIENT_MS).get().ok().findValue("receipt").asText();
+        configure("late", "share.record.lock.duration.ms", "30000");
+
+        JsonNode redelivered = receive(ROOT, "late", 1, PATIENT_MS).get().ok();
+
+        assertThat(redelivered.findValue("delivery_count").asInt()).isEqualTo(2);
+        settle(ROOT, "late", "reject", expired).assertFails(409, "40901");
+        try (ClusterClient cluster = ClusterClient.connect(node.clientSettings())) {
+            assertThat(ShareGroupDiagnosis.of(new ShareGroupReader(cluster).read(describe("late"))))
+                    .extracting(HealthFinding::code).containsExactly("receiptsExpired");
+        }
+        settle(ROOT, "late", "accept", redelivered.findValue("receipt").asText()).ok();
+    }
+
+    @Test
+    void aReceiptIsOnlyForItsUserAndGroupAndRightsAreCheckedAgain() throws Exception {
+        createQueue("guarded", 1, 30_000);
+        node.write("guarded", 0, "one");
+        AclBinding onGroup = RecordsNode.acl("ann", AclOperation.READ, ResourceType.GROUP, "guarded");
+        node.admin.createAcls(List.of(onGroup, RecordsNode.acl("ann", AclOperation.READ, ResourceType.TOPIC, "guarded"),
+                RecordsNode.acl("bob", AclOperation.READ, ResourceType.TOPIC, "guarded"))).all().get();
+
+        receive("bob", "guarded", 1, 0).get().assertFails(403, "GROUP_AUTHORIZATION_FAILED");
+        String receipt = receive("ann", "guarded", 1, PATIENT_MS).get().ok().findValue("receipt").asText();
+        receive("bob", "guarded", 1, 0).get().assertFails(403, "GROUP_AUTHORIZATION_FAILED");
+        settle(ROOT, "guarded", "accept", receipt).assertFails(409, "40901");
+        settle("ann", "other", "accept", receipt).assertFails(422, "is not a receipt of this group");
+        settle("ann", "guarded", "renew", receipt).ok();
+        node.admin.deleteAcls(List.of(onGroup.toFilter())).all().get();
+        settle("ann", "guarded", "accept", receipt).assertFails(403, "40301");
+    }
+
+    @Test
+    void waitingCallsGetOneRecordEachAlsoFromANewPartition() throws Exception {
+        createQueue("workers", 2, 30_000);
+        assertThat(values(receive(ROOT, "workers", 1, 0).get().ok())).isEmpty();
+        List<CompletableFuture<Answer>> calls = Stream.generate(() -> receive(ROOT, "workers", 1, PATIENT_MS))
+                .limit(5).toList();
+
+        node.write("workers", 0, "a", "b");
+        node.write("workers", 1, "c", "d");
+        node.admin.createPartitions(Map.of("workers", NewPartitions.increaseTo(3))).all().get();
+        try (Producer<String, String> producer = new KafkaProducer<>(node.clientSettings(), new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>("workers", 2, null, "e")).get();
+        }
+
+        List<List<String>> received = new ArrayList<>();
+        for (CompletableFuture<Answer> each : calls)
+            received.add(values(each.get().ok()));
+        assertThat(received).extracting(List::toString).containsExactlyInAnyOrder("[a]", "[b]", "[c]", "[d]", "[e]");
+    }
+
+    @Test
+    void aNativeConsumerKeepsAllPartitionsAndGetsWhatHttpHasNotLocked() throws Exception {
+        createQueue("mixed", 2, 30_000);
+        node.write("mixed", 0, "over http", "native 0");
+        assertThat(values(receive(ROOT, "mixed", 1, PATIENT_MS).get().ok())).containsExactly("over http");
+        node.write("mixed", 1, "native 1");
+        Map<String, Object> settings = node.clientSettings();
+        settings.putAll(Map.of("group.id", "mixed", "fetch.max.wait.ms", 10));
+
+        List<String> consumed = new ArrayList<>();
+        try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(settings,
+                new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("mixed"));
+            while (consumed.size() < 2)
+                consumer.poll(Duration.ofMillis(100)).forEach(each -> consumed.add(each.value()));
+            assertThat(describe("mixed").members()).extracting(ShareMemberDescription::clientId)
+                    .hasSize(2).contains("tidemark-http");
+        }
+        assertThat(consumed).containsExactlyInAnyOrder("native 0", "native 1");
+    }
+
+    private ShareGroupDescription describe(String group) throws Exception {
+        return Objects.requireNonNull(node.admin.describeShareGroups(List.of(group)).all().get().get(group));
+    }
+
+    private void createQueue(String name, int partitions, int lockMs) throws Exception {
+        node.createTopic(name, partitions, Map.of());
+        configure(name, "share.auto.offset.reset", "earliest");
+        configure(name, "share.record.lock.duration.ms", Integer.toString(lockMs));
+    }
+
+    private void configure(String group, String key, String value) throws Exception {
+        node.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group),
+                List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all().get();
+    }
+
+    private CompletableFuture<Answer> receive(String user, String name, int maxRecords, int timeoutMs) {
+        return node.startPost(user, "/queues/" + name + "/receive", JSON,
+                "{\"topic\":\"%s\",\"max_records\":%d,\"timeout\":%d}".formatted(name, maxRecords, timeoutMs));
+    }
+
+    private Answer settle(String user, String group, String verb, String... receipts) {
+        return node.post(user, "/queues/" + group + "/" + verb, JSON,
+                "{\"receipts\":[\"" + String.join("\",\"", receipts) + "\"]}");
+    }
+}

@@ -2,6 +2,7 @@
 #
 #   clients on this machine    127.0.0.1:19092,127.0.0.1:29092,127.0.0.1:39092
 #   the console                http://127.0.0.1:8081/console/
+#   records over HTTP          http://127.0.0.1:8081/topics
 #
 # deploy/docker-compose.yml defines the services, and docs/getting-started/containers.md describes them.
 

@@ -6,6 +6,7 @@
 #   clients in containers      tidemark-1:9092,tidemark-2:9092,tidemark-3:9092, in the network tidemark
 #   the console                http://127.0.0.1:8081/console/
 #   the schema registry        http://127.0.0.1:8081 (8181, 8281); in containers http://tidemark-1:8081
+#   records over HTTP          http://127.0.0.1:8081/topics
 #
 # "scripts/compose --profile secure up -d secure" brings up another cluster instead, with TLS on all paths, users and ACLs.
 #
@@ -52,6 +53,7 @@ x-cluster: &cluster
   KAFKA_NUM_PARTITIONS: 3
   KAFKA_METRICS_LISTENER: 0.0.0.0:9404
   KAFKA_HTTP_LISTENER: http://0.0.0.0:8081
+  KAFKA_HTTP_RECORDS_ENABLE: "true"
 
 x-secure-node: &secure-node
   <<: *node
@@ -175,6 +177,7 @@ services:
       - --override=listener.security.protocol.map=CLIENTS:SASL_SSL,HOST:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL
       - --override=metrics.listener=0.0.0.0:9404
       - --override=http.listener=https://:8081
+      - --override=http.records.enable=true
 
   secure-2:
     <<: *secure-node
@@ -193,6 +196,7 @@ services:
       - --override=listener.security.protocol.map=CLIENTS:SASL_SSL,HOST:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL
       - --override=metrics.listener=0.0.0.0:9404
       - --override=http.listener=https://:8081
+      - --override=http.records.enable=true
 
   secure-3:
     <<: *secure-node
@@ -211,6 +215,7 @@ services:
       - --override=listener.security.protocol.map=CLIENTS:SASL_SSL,HOST:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL
       - --override=metrics.listener=0.0.0.0:9404
       - --override=http.listener=https://:8081
+      - --override=http.records.enable=true
 
   # Ends when the cluster is healthy.
   secure:

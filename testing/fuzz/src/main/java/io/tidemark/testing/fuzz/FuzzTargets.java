@@ -1,5 +1,8 @@
 package io.tidemark.testing.fuzz;
 
+import io.tidemark.broker.rest.queue.QueueBodyFuzzer;
+import io.tidemark.broker.rest.write.WriteBodyFuzzer;
+
 import io.tidemark.broker.backup.restore.BackupFuzzer;
 import io.tidemark.broker.fetch.TaggedFieldFuzzer;
 import io.tidemark.broker.http.RequestLineFuzzer;
@@ -34,6 +37,8 @@ public final class FuzzTargets {
             Map.entry("batches", BatchFuzzer::new),
             Map.entry("config", ConfigFuzzer::new),
             Map.entry("filters", FilterFuzzer::new),
+            Map.entry("http-queues", QueueBodyFuzzer::new),
+            Map.entry("http-writes", WriteBodyFuzzer::new),
             Map.entry("kafka-metadata", KafkaMetadataFuzzer::new),
             Map.entry("patterns", PatternFuzzer::new),
             Map.entry("payloads", PayloadFuzzer::new),

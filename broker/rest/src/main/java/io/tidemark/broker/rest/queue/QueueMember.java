@@ -1,5 +1,7 @@
 package io.tidemark.broker.rest.queue;
 
+import io.tidemark.common.port.Shard;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import io.tidemark.common.status.Delegation;
@@ -49,6 +51,9 @@ final class QueueMember {
     private int coordinator = UNKNOWN;
     private int pauseMs = MIN_PAUSE_MS;
     private boolean needsState = true;
+    private long subscribedMs;
+    /** The timer of the next heartbeat while nothing is to be done; otherwise null. */
+    private Shard.@Nullable Timer rest;
     private boolean isEnded;
 
     QueueMember(Gateway gateway, Delegation user, String group, String topic, String id,
@@ -78,12 +83,17 @@ final class QueueMember {
         endMs = gateway.nowMs() + IDLE_MS;
     }
 
-    /** Subscribes again with the next heartbeat: the topic has new partitions, or was created again. */
+    /** Subscribes again: the topic has new partitions, or was created again. */
     void onStateMissing() {
+        if (rest == null || gateway.nowMs() < subscribedMs + LeaderSession.LOAD_MS)
+            return;
         needsState = true;
+        rest.cancel();
+        heartbeat();
     }
 
     private void heartbeat() {
+        rest = null;
         if (isEnded)
             return;
         if (gateway.nowMs() >= endMs) {
@@ -119,11 +129,12 @@ final class QueueMember {
         epoch = response.memberEpoch();
         if (!hasSubscribed) {
             pauseMs = MIN_PAUSE_MS;
-            gateway.loop().schedule(Math.min(response.heartbeatIntervalMs(), MAX_PAUSE_MS), this::heartbeat);
+            rest = gateway.loop().schedule(Math.min(response.heartbeatIntervalMs(), MAX_PAUSE_MS), this::heartbeat);
         } else if (response.assignment() == null || response.assignment().topicPartitions().isEmpty()) {
             retry();
         } else {
             needsState = false;
+            subscribedMs = gateway.nowMs();
             gateway.loop().execute(this::heartbeat);
             if (!joined.isDone())
                 usedBy(user);

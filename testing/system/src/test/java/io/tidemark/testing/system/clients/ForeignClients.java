@@ -128,6 +128,13 @@ final class ForeignClients {
         return installations.npm("npm", sources.resolve("node"));
     }
 
+    /** Returns the program that uses curl, npm's eventsource and a client generated from the OpenAPI file. */
+    Command httpClients() throws IOException, InterruptedException, NotInstalled {
+        if (!Command.isThere("curl"))
+            throw new NotInstalled("This system has no curl");
+        return Command.in(installations.npm("http", sources.resolve("http")), "node", "http-clients.mjs");
+    }
+
     /** Returns the program that uses npm's clients of the schema registry. */
     Command serializers() throws IOException, InterruptedException, NotInstalled {
         return Command.in(installations.npm("schemas", sources.resolve("schemas")),

@@ -1,0 +1,281 @@
+package io.tidemark.broker.rest;
+
+import org.apache.kafka.common.protocol.ApiMessage;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import io.tidemark.broker.net.link.BrokerLink;
+import java.nio.ByteBuffer;
+import io.tidemark.common.port.Clock;
+import org.apache.kafka.common.compress.Compression;
+import io.tidemark.common.status.ConsolePart;
+import java.util.function.Consumer;
+import java.util.Deque;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import java.util.HashSet;
+import java.util.stream.IntStream;
+import io.tidemark.broker.rest.client.LinkDialer;
+import java.util.List;
+import io.tidemark.common.status.LockedRecord;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.common.status.NodeStatusRequest;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import io.tidemark.broker.net.link.RequestLink;
+import io.tidemark.sim.SeededRandomness;
+import java.util.Set;
+import io.tidemark.common.status.SettlePart;
+import io.tidemark.common.port.Shard;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import io.tidemark.common.status.StatusParts;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Three brokers with one topic and one share group, as far as the gateway can tell: logs, leaders, locks and members. Their
+ * connections have delays and can break at any point. Owned by the simulation's one thread.
+ */
+final class ModelBrokers implements LinkDialer {
+    static final String TOPIC = "jobs";
+    static final int PARTITIONS = 4;
+    static final int BROKERS = 3;
+    private static final Uuid TOPIC_ID = new Uuid(1, 1);
+    private static final int LOCK_MS = 3_000;
+
+    static final class ModelRecord {
+        final String value;
+        long lockId;
+        long lockedUntilMs;
+        boolean isAccepted;
+
+        ModelRecord(String value) {
+            this.value = value;
+        }
+    }
+
+    final List<List<ModelRecord>> logs = Stream.<List<ModelRecord>>generate(ArrayList::new).limit(PARTITIONS).toList();
+    final Set<String> members = new HashSet<>();
+    final List<ModelLink> links = new ArrayList<>();
+    /** Whether the brokers answer a detached fetch as an earlier release does. */
+    boolean isEarlierRelease;
+    private final int[] leaders = IntStream.range(0, PARTITIONS).map(each -> each % BROKERS).toArray();
+    private final Shard loop;
+    private final Clock clock;
+    private final SeededRandomness random;
+
+    ModelBrokers(Shard loop, Clock clock, SeededRandomness random) {
+        this.loop = loop;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** Moves a leader, which ends the locks of its partition, or breaks a connection. */
+    void injectFault() {
+        if (random.oneIn(2)) {
+            int partition = random.nextInt(PARTITIONS);
+            leaders[partition] = random.nextInt(BROKERS);
+            logs.get(partition).forEach(each -> each.lockedUntilMs = 0);
+        } else if (!links.isEmpty()) {
+            ModelLink broken = links.get(random.nextInt(links.size()));
+            broken.close();
+            broken.listener.onClosed("a fault");
+        }
+    }
+
+    @Override
+    public RequestLink open(int broker, BrokerLink.Listener listener) {
+        ModelLink link = new ModelLink(broker, listener);
+        links.add(link);
+        link.later(listener::onConnected);
+        return link;
+    }
+
+    final class ModelLink implements RequestLink {
+        private final int broker;
+        private final BrokerLink.Listener listener;
+        private final Deque<Runnable> requests = new ArrayDeque<>();
+        private final List<Integer> session = new ArrayList<>();
+
+        ModelLink(int broker, BrokerLink.Listener listener) {
+            this.broker = broker;
+            this.listener = listener;
+        }
+
+        private void later(Runnable task) {
+            loop.schedule(1 + random.nextInt(random.oneIn(20) ? 300 : 5), () -> {
+                if (isConnected())
+                    task.run();
+            });
+        }
+
+        @Override
+        public boolean isConnected() {
+            return links.contains(this);
+        }
+
+        @Override
+        public boolean canSend() {
+            return isConnected() && requests.size() < BrokerLink.MAX_PENDING;
+        }
+
+        @Override
+        public void close() {
+            links.remove(this);
+        }
+
+        @Override
+        public void send(short version, ApiMessage request, Consumer<ApiMessage> callback) {
+            long sentMs = clock.monotonicMs();
+            requests.add(() -> {
+                if (mustWait(request, clock.monotonicMs() - sentMs)) {
+                    later(requests.element());
+                    return;
+                }
+                ApiMessage response = serve(request);
+                later(() -> {
+                    requests.remove();
+                    if (!requests.isEmpty())
+                        later(requests.element());
+                    callback.accept(response);
+                });
+            });
+            if (requests.size() == 1)
+                later(requests.element());
+        }
+
+        private boolean mustWait(ApiMessage request, long waitedMs) {
+            if (request instanceof FetchRequestData fetch) {
+                FetchRequestData.FetchPartition wanted = fetch.topics().getFirst().partitions().getFirst();
+                return waitedMs < fetch.maxWaitMs() && leads(wanted.partition())
+                        && wanted.fetchOffset() == logs.get(wanted.partition()).size();
+            }
+            return request instanceof ShareFetchRequestData watch && watch.maxRecords() == 0 && waitedMs < 5_000
+                    && session.stream().allMatch(each -> leads(each) && logs.get(each).stream().noneMatch(this::isFree));
+        }
+
+        private boolean leads(int partition) {
+            return leaders[partition] == broker;
+        }
+
+        private short errorOf(int partition) {
+            return (leads(partition) ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER).code();
+        }
+
+        private boolean isFree(ModelRecord record) {
+            return !record.isAccepted && record.lockedUntilMs <= clock.monotonicMs();
+        }
+
+        private ApiMessage serve(ApiMessage request) {
+            return switch (request) {
+                case MetadataRequestData _ -> metadata();
+                case FindCoordinatorRequestData _ -> new FindCoordinatorResponseData().setNodeId(1);
+                case ShareGroupHeartbeatRequestData heartbeat -> heartbeat(heartbeat);
+                case ProduceRequestData produce -> produce(produce);
+                case FetchRequestData fetch -> fetch(fetch.topics().getFirst().partitions().getFirst());
+                case ShareFetchRequestData take -> take(take);
+                default -> status((NodeStatusRequest) ((NodeStatusBody) request).parts().getFirst());
+            };
+        }
+
+        private ApiMessage produce(ProduceRequestData request) {
+            ProduceResponseData.TopicProduceResponse topic = new ProduceResponseData.TopicProduceResponse();
+            for (ProduceRequestData.PartitionProduceData each : request.topicData().iterator().next().partitionData()) {
+                List<ModelRecord> log = logs.get(each.index());
+                topic.partitionResponses().add(new ProduceResponseData.PartitionProduceResponse().setIndex(each.index())
+                        .setErrorCode(errorOf(each.index())).setBaseOffset(log.size()));
+                if (leads(each.index()))
+                    ((MemoryRecords) each.records()).records()
+                            .forEach(record -> log.add(new ModelRecord(Utils.utf8(record.value()))));
+            }
+            ProduceResponseData response = new ProduceResponseData()
+                    .setThrottleTimeMs(random.oneIn(30) ? random.nextInt(2_000) : 0);
+            response.responses().add(topic);
+            return response;
+        }
+
+        private ApiMessage fetch(FetchRequestData.FetchPartition wanted) {
+            int end = logs.get(wanted.partition()).size();
+            return new FetchResponseData().setResponses(List.of(new FetchResponseData.FetchableTopicResponse()
+                    .setPartitions(List.of(new FetchResponseData.PartitionData()
+                            .setErrorCode(errorOf(wanted.partition())).setHighWatermark(end).setLastStableOffset(end)
+                            .setRecords(batch(wanted.partition(), (int) wanted.fetchOffset()))))));
+        }
+
+        private ApiMessage take(ShareFetchRequestData request) {
+            if (isEarlierRelease)
+                return new ShareFetchResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
+            request.topics().forEach(topic -> topic.partitions().forEach(each -> session.add(each.partitionIndex())));
+            ShareFetchResponseData.ShareFetchableTopicResponse topic = new ShareFetchResponseData.ShareFetchableTopicResponse();
+            int left = request.maxRecords();
+            for (int partition : session) {
+                ShareFetchResponseData.PartitionData data = new ShareFetchResponseData.PartitionData()
+                        .setPartitionIndex(partition).setErrorCode(errorOf(partition)).setRecords(batch(partition, 0));
+                List<ModelRecord> log = logs.get(partition);
+                for (int offset = 0; leads(partition) && left > 0 && offset < log.size(); offset++) {
+                    if (!isFree(log.get(offset)))
+                        continue;
+                    left--;
+                    log.get(offset).lockId = ByteBuffer.wrap(request.unknownTaggedFields().getFirst().data()).getLong();
+                    log.get(offset).lockedUntilMs = clock.monotonicMs() + LOCK_MS;
+                    data.acquiredRecords().add(new ShareFetchResponseData.AcquiredRecords().setFirstOffset(offset)
+                            .setLastOffset(offset).setDeliveryCount((short) 1));
+                }
+                topic.partitions().add(data);
+            }
+            ShareFetchResponseData response = new ShareFetchResponseData();
+            response.responses().add(topic);
+            return response;
+        }
+
+        private ApiMessage status(NodeStatusRequest request) {
+            if (request.hasDelegation())
+                return new NodeStatusBody(
+                        StatusParts.EMPTY.with(ConsolePart.newBuilder().setDelegated(true).build()).all());
+            SettlePart.Builder part = SettlePart.newBuilder();
+            for (LockedRecord each : isEarlierRelease ? List.<LockedRecord>of() : request.getSettle().getRecordsList()) {
+                ModelRecord record = logs.get(each.getPartition()).get((int) each.getOffset());
+                boolean isHeld = leads(each.getPartition()) && !record.isAccepted && !isFree(record)
+                        && record.lockId == each.getLockId();
+                record.isAccepted |= isHeld;
+                part.addSettleErrors(isHeld || !leads(each.getPartition()) ? errorOf(each.getPartition())
+                        : Errors.INVALID_RECORD_STATE.code());
+            }
+            return new NodeStatusBody(StatusParts.EMPTY.with(part.build()).all());
+        }
+    }
+
+    private MemoryRecords batch(int partition, int from) {
+        return MemoryRecords.withRecords(from, Compression.NONE, logs.get(partition).stream().skip(from)
+                .map(each -> new SimpleRecord(0, Utils.utf8(each.value))).toArray(SimpleRecord[]::new));
+    }
+
+    private ApiMessage metadata() {
+        MetadataResponseData response = new MetadataResponseData();
+        response.topics().add(new MetadataResponseData.MetadataResponseTopic().setName(TOPIC).setTopicId(TOPIC_ID)
+                .setPartitions(IntStream.range(0, PARTITIONS).mapToObj(each -> new MetadataResponseData.MetadataResponsePartition()
+                        .setPartitionIndex(each).setLeaderId(leaders[each])).toList()));
+        return response;
+    }
+
+    private ApiMessage heartbeat(ShareGroupHeartbeatRequestData request) {
+        if (request.memberEpoch() < 0)
+            members.remove(request.memberId());
+        else
+            members.add(request.memberId());
+        return new ShareGroupHeartbeatResponseData().setMemberEpoch(1).setHeartbeatIntervalMs(5_000)
+                .setAssignment(new ShareGroupHeartbeatResponseData.Assignment().setTopicPartitions(
+                        request.memberEpoch() <= 0 || request.subscribedTopicNames().isEmpty() ? List.of()
+                                : List.of(new ShareGroupHeartbeatResponseData.TopicPartitions())));
+    }
+}

@@ -193,6 +193,23 @@ class GatewaySimulationTest {
     }
 
     @Test
+    void callsForThousandsOfGroupsStayWithinTheBoundsAndLeaveNothing() {
+        GatewayWorld world = new GatewayWorld(1);
+        List<CompletableFuture<JsonAnswer>> calls = new ArrayList<>();
+
+        for (int i = 0; i < 2_000; i++) {
+            calls.add(world.nodes.getFirst().call("/queues/g" + i + "/receive", "{\"topic\":\"jobs\"}"));
+            world.scheduler.runForMs(2, MAX_STEPS);
+            assertThat(world.brokers.links.size()).isLessThanOrEqualTo(SimulatedGateway.MAX_LINKS);
+        }
+        world.scheduler.runForMs(150_000, 10 * MAX_STEPS);
+
+        assertThat(calls).allMatch(CompletableFuture::isDone).filteredOn(each -> each.join().body().toString()
+                .contains("too many combinations")).hasSize(2_000 - 1_024);
+        assertThat(world.brokers.links).isEmpty();
+    }
+
+    @Test
     void aLeaderOfAnEarlierReleaseIsNamed() {
         GatewayWorld world = new GatewayWorld(1);
         world.isWriting = false;

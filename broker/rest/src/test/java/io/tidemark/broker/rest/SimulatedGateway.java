@@ -45,6 +45,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** The routes of one node on a simulated clock, called without a listener. */
 final class SimulatedGateway {
+    static final int MAX_LINKS = 100;
     private static final long HEAP_BYTES = 256 << 20;
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -101,7 +102,7 @@ final class SimulatedGateway {
     SimulatedGateway(Shard loop, Executor workers, Clock clock, ModelBrokers brokers, Randomness random) {
         this.workers = workers;
         RestMetrics metrics = new RestMetrics();
-        Gateway gateway = Gateway.of(0, loop, workers, clock, new UserLinks(loop, clock, brokers, metrics, 100), metrics,
+        Gateway gateway = Gateway.of(0, loop, workers, clock, new UserLinks(loop, clock, brokers, metrics, MAX_LINKS), metrics,
                 HEAP_BYTES);
         SchemaAccess schemas = new SchemaAccess(gateway,
                 new ValueSchemas(registry, new ParsedSchemas(SchemaParser::parse, HEAP_BYTES)));

@@ -16,8 +16,9 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** The members and the receivers of this node. Owned by the event loop. */
 final class QueueReceivers {
-    /** Beyond this many receivers, a call for another group, topic or user is refused until some are idle. */
-    static final int MAX_RECEIVERS = 4_096;
+    /** Beyond these, a call for another group, topic or address is refused until some receivers are idle. */
+    private static final int MAX_PER_PRINCIPAL = 1_024;
+    private static final int MAX_IN_ALL = 4 * MAX_PER_PRINCIPAL;
 
     private record TopicOfGroup(String group, String topic) {}
 
@@ -46,7 +47,7 @@ final class QueueReceivers {
     /** Users share a member, but not the failure of one of them to join. Leaders check the rights of each. */
     private CompletableFuture<QueueMember> join(Delegation user, TopicOfGroup key) {
         if (!members.containsKey(key))
-            requireRoom(members.size());
+            requireRoom(user, members.values().stream().map(QueueMember::user).toList());
         QueueMember member = members.computeIfAbsent(key,
                 _ -> new QueueMember(gateway, user, key.group(), key.topic(),
                         new Uuid(randomness.nextLong(), randomness.nextLong()).toString(),
@@ -58,14 +59,16 @@ final class QueueReceivers {
 
     private QueueReceiver receiver(ReceiverKey key, QueueMember member) {
         if (!receivers.containsKey(key))
-            requireRoom(receivers.size());
+            requireRoom(key.topic().user(), receivers.values().stream().map(QueueReceiver::user).toList());
         return receivers.computeIfAbsent(key, _ -> new QueueReceiver(gateway, key.topic(), key.group(), member,
                 randomness, () -> receivers.remove(key)));
     }
 
-    private static void requireRoom(int count) {
-        if (count >= MAX_RECEIVERS)
-            throw RestError.unavailable("This node serves its limit of " + MAX_RECEIVERS + " receivers; try again.");
+    private static void requireRoom(Delegation user, List<Delegation> present) {
+        if (present.size() >= MAX_IN_ALL || present.stream()
+                .filter(each -> each.getPrincipalName().equals(user.getPrincipalName())).count() >= MAX_PER_PRINCIPAL)
+            throw RestError.unavailable("This node serves too many combinations of group, topic and client: "
+                    + MAX_PER_PRINCIPAL + " for a user, and " + MAX_IN_ALL + " in all.");
     }
 
     /** Keeps a membership while its records are being processed. */

@@ -36,11 +36,17 @@ public final class ReadRoutes {
         ReadOptions options = ReadOptions.of(call);
         CompletableFuture<PartitionReader> reader = source.resolve(position(call))
                 .thenApply(offset -> new PartitionReader(source, tails, schemas, call, options, offset));
-        if (call.header("accept").orElse("").contains(EventStream.MEDIA_TYPE))
+        if (wantsStream(call))
             return reader.thenCompose(each -> EventStream.open(each, gateway.clock()))
                     .exceptionally(EventStream::failedToOpen);
         return reader.thenCompose(each -> each.next(options.timeoutMs(), page -> page::writeReply))
                 .thenApply(body -> JsonReplies.of(null, body));
+    }
+
+    /** A generated client accepts all types that the OpenAPI file lists, and cannot wait for the end of a stream. */
+    private static boolean wantsStream(RestCall call) {
+        String accepted = call.header("accept").orElse("");
+        return accepted.contains(EventStream.MEDIA_TYPE) && !accepted.contains(JsonReplies.JSON);
     }
 
     private PartitionRequests source(RestCall call, boolean isCommitted) {

@@ -2,7 +2,6 @@ package io.tidemark.broker.console;
 
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.console.link.DelegationHandler;
-import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.console.login.ConsoleLogins;
 import io.tidemark.broker.console.login.OidcFlow;
 import io.tidemark.broker.console.login.OidcProvider;
@@ -14,6 +13,7 @@ import io.tidemark.broker.http.BrowserApplication;
 import io.tidemark.broker.http.HttpApplication;
 import io.tidemark.broker.http.HttpEndpoint;
 import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.http.RequestLogin;
 import io.tidemark.broker.operation.NodeOperation;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.http;
 
-import java.util.function.BiFunction;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** A request whose body may now be read. Its function is called with the body, on the event loop. */
@@ -9,14 +9,16 @@ public sealed interface AdmittedRequest {
     int maxBodyBytes();
 
     record OfText(int maxBodyBytes, Function<String, CompletableFuture<HttpReply>> serve)
-            implements AdmittedRequest {
+            implements
+                AdmittedRequest {
         /** Too little to take any of the memory that the bodies of users share. */
         private static final int MAX_STRANGER_BYTES = HttpLimits.CHUNK_BYTES / 2;
     }
 
-    /** @param serve gets what a {@link RecordCall} has */
+    /** Its function gets the body and the interruption of a {@link RecordCall}. */
     record OfRecords(BiFunction<byte[], CompletableFuture<Void>, CompletableFuture<HttpReply>> serve)
-            implements AdmittedRequest {
+            implements
+                AdmittedRequest {
         @Override
         public int maxBodyBytes() {
             return HttpLimits.MAX_BODY_BYTES;

@@ -1,12 +1,11 @@
 package io.tidemark.broker.http;
 
-import java.util.Optional;
-
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;

@@ -79,7 +79,7 @@ public final class HttpListener {
             server.serve(new Applications(guarded, pages.apply(guarded),
                     new RecordAdmission(records, guarded, browsers), authorization,
                     new HttpSecurity(node, endpoint, loop, logins),
-browsers));
+                    browsers));
         } catch (IOException e) {
             throw cannotBind(endpoint, e);
         }
@@ -92,7 +92,8 @@ browsers));
 
     /** Passes the requests of clients that may send them to the application, the pages or the records. */
     private record Applications(HttpApplication application, Optional<BrowserApplication> pages,
-            RecordAdmission forRecords, Authorization authorization, HttpSecurity security, BrowserGuard browsers)
+            RecordAdmission forRecords, Authorization authorization, HttpSecurity security,
+            BrowserGuard browsers)
             implements
                 HttpConnection.Service {
         @Override

@@ -1,10 +1,9 @@
 package io.tidemark.broker.http;
 
-import java.util.Optional;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The response to a call. The listener adds the length of the body, which it only reads, unless a stream follows it. */

@@ -1,12 +1,13 @@
 package io.tidemark.broker.http;
 
-import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.util.concurrent.CompletableFuture;
 
 /** Admits the requests for records, and answers the questions of browsers about them (CORS). Used on the event loop. */
 record RecordAdmission(RecordApplication records, HttpApplication registry, BrowserGuard browsers) {
@@ -20,9 +21,11 @@ record RecordAdmission(RecordApplication records, HttpApplication registry, Brow
         else if (head.method().equals("OPTIONS"))
             // A browser sends no credentials with it.
             return completedFuture(AdmittedRequest
-                    .answered(new HttpReply(HttpResponseStatus.OK.code(), PREFLIGHT, ByteBuffer.allocate(0))));
+                    .answered(
+                            new HttpReply(HttpResponseStatus.OK.code(), PREFLIGHT, ByteBuffer.allocate(0))));
         return login.byRequest().thenApply(caller -> new AdmittedRequest.OfRecords(
-                (body, interrupted) -> records.handle(new RecordCall(caller, head, body, interrupted), registry)));
+                (body, interrupted) -> records.handle(new RecordCall(caller, head, body, interrupted),
+                        registry)));
     }
 
     /** Lets an allowed page read a reply, also a refusal. */

@@ -1,8 +1,8 @@
 package io.tidemark.broker.http;
 
 import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** A body of unknown length, which is produced only as fast as the client reads it. It ends with its connection. */
 @FunctionalInterface

@@ -1,11 +1,12 @@
 package io.tidemark.broker.http;
 
-import java.util.concurrent.BlockingQueue;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.Map;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** An application for records below {@code /records}, whose calls the test completes. */
 final class FakeRecords implements RecordApplication {

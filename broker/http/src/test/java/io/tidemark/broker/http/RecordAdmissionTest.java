@@ -1,19 +1,20 @@
 package io.tidemark.broker.http;
 
-import org.junit.jupiter.api.AfterEach;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
-import org.junit.jupiter.api.BeforeEach;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.Queue;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the listener does for records, on real sockets. After each test, all connections and bytes must be released. */
 @Timeout(60)
@@ -44,7 +45,8 @@ class RecordAdmissionTest {
         for (int i = 0; i < 6; i++)
             assertThat(node.connect().get("/records").status()).isEqualTo(200);
 
-        assertThat(node.connect().get("/records").body()).startsWith("records refused").contains("limit of 6");
+        assertThat(node.connect().get("/records").body()).startsWith("records refused")
+                .contains("limit of 6");
         assertThat(node.connect().get("/subjects").status()).isEqualTo(200);
     }
 
@@ -64,12 +66,15 @@ class RecordAdmissionTest {
         String allowed = "Origin: " + FakeRecords.ALLOWED_ORIGIN;
 
         assertThat(node.connect().send("OPTIONS /records HTTP/1.1\n" + allowed + "\n\n").read().head())
-                .contains(" 200 ", "Allow-Origin: " + FakeRecords.ALLOWED_ORIGIN, "Authorization", "Last-Event-ID");
+                .contains(" 200 ", "Allow-Origin: " + FakeRecords.ALLOWED_ORIGIN, "Authorization",
+                        "Last-Event-ID");
         assertThat(node.connect().get("/records", allowed).head()).contains(" 200 ", "Allow-Origin");
-        assertThat(node.connect().get("/subjects", allowed).head()).contains(" 403 ").doesNotContain("Allow-Origin");
+        assertThat(node.connect().get("/subjects", allowed).head()).contains(" 403 ")
+                .doesNotContain("Allow-Origin");
         assertThat(node.connect().get("/records", "Origin: https://proxy.example").body())
                 .contains("http.records.allowed.origins");
-        assertThat(node.connect().get("/records", "Host: rebound.example", "Via: proxy").status()).isEqualTo(403);
+        assertThat(node.connect().get("/records", "Host: rebound.example", "Via: proxy").status())
+                .isEqualTo(403);
     }
 
     @Test
@@ -89,8 +94,10 @@ class RecordAdmissionTest {
         Queue<String> pieces = new ArrayDeque<>(List.of("x".repeat(50_000), "end\r\n\r\n"));
         RawHttpClient client = node.connect().send(LATER);
 
-        node.records.calls.take().reply().complete(new HttpReply(200, Map.of(), StandardCharsets.UTF_8.encode("begin"),
-                () -> completedFuture(Optional.ofNullable(pieces.poll()).map(StandardCharsets.UTF_8::encode))));
+        node.records.calls.take().reply()
+                .complete(new HttpReply(200, Map.of(), StandardCharsets.UTF_8.encode("begin"),
+                        () -> completedFuture(
+                                Optional.ofNullable(pieces.poll()).map(StandardCharsets.UTF_8::encode))));
 
         assertThat(client.readHead()).contains("Connection: close").doesNotContain("Content-Length");
         assertThat(client.readHead()).isEqualTo("begin" + "x".repeat(50_000) + "end\r\n\r\n");

@@ -1,36 +1,35 @@
 package io.tidemark.broker.rest;
 
-import io.tidemark.broker.share.partition.AcknowledgeType;
-import io.tidemark.common.system.BoundedPool;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.broker.net.DelegatedUser;
-import io.tidemark.common.status.Delegation;
-import io.tidemark.broker.rest.describe.DescribeRoutes;
-import io.tidemark.common.system.EventLoopShard;
-import io.tidemark.broker.rest.client.Gateway;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.tidemark.broker.http.HttpApplication;
-import io.tidemark.broker.http.HttpEndpoint;
-import io.tidemark.broker.http.HttpLimits;
 import io.tidemark.broker.http.HttpReply;
-import java.util.function.IntPredicate;
-import io.tidemark.broker.rest.call.JsonReplies;
-import io.tidemark.broker.rest.client.LinkDialer;
 import io.tidemark.broker.http.LinkEnvironment;
-import java.util.List;
-import io.tidemark.broker.rest.queue.QueueRoutes;
-import io.tidemark.broker.rest.read.ReadRoutes;
 import io.tidemark.broker.http.RecordCall;
+import io.tidemark.broker.net.DelegatedUser;
+import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.rest.client.LinkDialer;
+import io.tidemark.broker.rest.client.UserLinks;
+import io.tidemark.broker.rest.describe.DescribeRoutes;
+import io.tidemark.broker.rest.queue.QueueRoutes;
+import io.tidemark.broker.rest.read.ReadRoutes;
 import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.rest.write.WriteRoutes;
+import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.common.status.Delegation;
+import io.tidemark.common.system.BoundedPool;
+import io.tidemark.common.system.EventLoopShard;
 import io.tidemark.common.system.ShardGroup;
 import io.tidemark.common.system.SystemRandomness;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import io.tidemark.broker.rest.client.UserLinks;
-import io.tidemark.broker.registry.validation.ValueSchemas;
-import io.tidemark.broker.rest.write.WriteRoutes;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.util.function.IntPredicate;
 
 /** The gateway with its threads: passes each call to its route. Safe on any thread. */
 final class RestApplication {
@@ -49,7 +48,8 @@ final class RestApplication {
     private final List<RestRoute> routes;
 
     /** @param listener the name of the listener by whose rules HTTP clients log in */
-    RestApplication(LinkEnvironment node, String listener, ValueSchemas registry, RestMetrics metrics, int shards,
+    RestApplication(LinkEnvironment node, String listener, ValueSchemas registry, RestMetrics metrics,
+            int shards,
             long heapBytes) {
         this.node = node;
         this.listener = listener;
@@ -59,7 +59,7 @@ final class RestApplication {
                 node.faults());
         EventLoopShard loop = loops.shard(0);
         links = new UserLinks(loop, node.clock(), LinkDialer.of(loop, node), metrics,
-                HttpLimits.forHeap(heapBytes).maxConnections());
+                heapBytes);
         Gateway gateway = Gateway.of(node.config().nodeId(), loop, workers, node.clock(), links, metrics,
                 heapBytes);
         SchemaAccess schemas = new SchemaAccess(gateway, registry);
@@ -85,10 +85,14 @@ final class RestApplication {
                 RestRoute.of("GET /v3/clusters", describe::clusters),
                 RestRoute.of("POST /v3/clusters/{cluster}/topics/{topic}/records", write::v3),
                 RestRoute.of("POST /queues/{group}/receive", queues::receive),
-                RestRoute.of("POST /queues/{group}/accept", call -> queues.settle(call, AcknowledgeType.ACCEPT)),
-                RestRoute.of("POST /queues/{group}/release", call -> queues.settle(call, AcknowledgeType.RELEASE)),
-                RestRoute.of("POST /queues/{group}/reject", call -> queues.settle(call, AcknowledgeType.REJECT)),
-                RestRoute.of("POST /queues/{group}/renew", call -> queues.settle(call, AcknowledgeType.RENEW)));
+                RestRoute.of("POST /queues/{group}/accept",
+                        call -> queues.settle(call, AcknowledgeType.ACCEPT)),
+                RestRoute.of("POST /queues/{group}/release",
+                        call -> queues.settle(call, AcknowledgeType.RELEASE)),
+                RestRoute.of("POST /queues/{group}/reject",
+                        call -> queues.settle(call, AcknowledgeType.REJECT)),
+                RestRoute.of("POST /queues/{group}/renew",
+                        call -> queues.settle(call, AcknowledgeType.RENEW)));
     }
 
     CompletableFuture<HttpReply> handle(RecordCall call, HttpApplication registry) {
@@ -110,9 +114,10 @@ final class RestApplication {
 
     private RestRoute find(String method, List<String> path) {
         if (path.getFirst().equals("consumers"))
-            throw RestError.unsupported("Consumer instances are not served, since each would live on one node."
-                    + " Share a topic's records by POST /queues/GROUP/receive, or read a partition by"
-                    + " GET /topics/TOPIC/partitions/PARTITION/records.");
+            throw RestError
+                    .unsupported("Consumer instances are not served, since each would live on one node."
+                            + " Share a topic's records by POST /queues/GROUP/receive, or read a partition by"
+                            + " GET /topics/TOPIC/partitions/PARTITION/records.");
         List<RestRoute> matching = routes.stream().filter(each -> each.matches(path)).toList();
         if (matching.isEmpty())
             throw new RestError(404, 404, "There is no such path; GET /openapi.json lists them.");
@@ -125,7 +130,8 @@ final class RestApplication {
     }
 
     void close() throws InterruptedException {
-        queues.leave().completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS).exceptionally(_ -> null).join();
+        queues.leave().completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS).exceptionally(_ -> null)
+                .join();
         loops.close(CLOSE_MS);
         workers.close(CLOSE_MS);
     }

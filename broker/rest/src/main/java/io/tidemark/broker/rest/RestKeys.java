@@ -3,14 +3,15 @@ package io.tidemark.broker.rest;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.FeatureKeys;
 import io.tidemark.common.config.key.KeyTable;
-import java.util.List;
 import io.tidemark.common.config.key.ValueType;
+import java.util.List;
 
 /** The keys of records over HTTP. */
 public final class RestKeys implements FeatureKeys {
     private static final KeyTable TABLE = KeyTable.ofNode("Records over HTTP");
 
-    public static final ConfigKey<Boolean> HTTP_RECORDS_ENABLE = TABLE.flag("http.records.enable", false).own()
+    public static final ConfigKey<Boolean> HTTP_RECORDS_ENABLE = TABLE.flag("http.records.enable", false)
+            .own()
             .served().doc("Whether `http.listener` serves records and queues.");
 
     public static final ConfigKey<List<String>> HTTP_RECORDS_ALLOWED_ORIGINS = TABLE

@@ -1,13 +1,13 @@
 package io.tidemark.broker.rest;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.HashMap;
 import io.tidemark.broker.http.HttpReply;
-import java.util.stream.IntStream;
+import io.tidemark.broker.rest.call.RestCall;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.tidemark.broker.rest.call.RestCall;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * A method and a path, with the handler of their calls.
@@ -15,7 +15,8 @@ import io.tidemark.broker.rest.call.RestCall;
  * @param pattern the segments, of which those in braces are variables
  * @param handler called on a worker
  */
-record RestRoute(String method, List<String> pattern, Function<RestCall, CompletableFuture<HttpReply>> handler) {
+record RestRoute(String method, List<String> pattern,
+        Function<RestCall, CompletableFuture<HttpReply>> handler) {
     /** @param line such as {@code GET /topics/{topic}} */
     static RestRoute of(String line, Function<RestCall, CompletableFuture<HttpReply>> handler) {
         String[] words = line.split(" /", 2);

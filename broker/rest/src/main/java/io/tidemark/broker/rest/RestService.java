@@ -1,29 +1,28 @@
 package io.tidemark.broker.rest;
 
-import java.util.function.Function;
-import io.tidemark.broker.http.HttpEndpoint;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.tidemark.broker.service.BrokerContext;
-import io.tidemark.broker.service.BrokerService;
-import io.tidemark.common.metadata.image.ClusterDelta;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.broker.http.HttpApplication;
-import io.tidemark.broker.http.HttpReply;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.tidemark.broker.rest.call.JsonReplies;
+import io.tidemark.broker.http.HttpApplication;
+import io.tidemark.broker.http.HttpEndpoint;
+import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.LinkEnvironment;
-import java.util.List;
-import io.tidemark.common.metrics.MetricSource;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.broker.http.RecordApplication;
 import io.tidemark.broker.http.RecordCall;
 import io.tidemark.broker.http.RequestHead;
+import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metrics.MetricSource;
+import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
-import io.tidemark.broker.registry.validation.ValueSchemas;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Joins records over HTTP to a broker. It has no thread, and loads none of its routes, until the first call. */
 public final class RestService implements BrokerService {
@@ -43,36 +42,37 @@ public final class RestService implements BrokerService {
         this.context = context;
         isEnabled = context.config().get(RestKeys.HTTP_RECORDS_ENABLE);
         origins = context.config().get(RestKeys.HTTP_RECORDS_ALLOWED_ORIGINS);
-        factory = listener -> new RestApplication(node, listener, schemas, metrics, context.replicas().shards().size(),
+        factory = listener -> new RestApplication(node, listener, schemas, metrics,
+                context.replicas().shards().size(),
                 heapBytes);
     }
 
     public RecordApplication records(HttpEndpoint endpoint) {
         return new RecordApplication() {
-    @Override
-    public boolean serves(RequestHead request) {
-        return !request.path().isEmpty() && ROOTS.contains(request.path().getFirst());
-    }
+            @Override
+            public boolean serves(RequestHead request) {
+                return !request.path().isEmpty() && ROOTS.contains(request.path().getFirst());
+            }
 
-    @Override
-    public boolean allowsOrigin(String origin) {
-        return isEnabled && origins.stream().anyMatch(origin::equalsIgnoreCase);
-    }
+            @Override
+            public boolean allowsOrigin(String origin) {
+                return isEnabled && origins.stream().anyMatch(origin::equalsIgnoreCase);
+            }
 
-    @Override
-    public CompletableFuture<HttpReply> handle(RecordCall call, HttpApplication registry) {
-        if (!isEnabled)
-            return completedFuture(refusal(HttpResponseStatus.NOT_FOUND.code(),
-                    "This node serves no records over HTTP. To change that, set http.records.enable=true."));
-        if (application == null)
-            application = factory.apply(endpoint.securedAs().name());
-        return application.handle(call, registry);
-    }
+            @Override
+            public CompletableFuture<HttpReply> handle(RecordCall call, HttpApplication registry) {
+                if (!isEnabled)
+                    return completedFuture(refusal(HttpResponseStatus.NOT_FOUND.code(),
+                            "This node serves no records over HTTP. To change that, set http.records.enable=true."));
+                if (application == null)
+                    application = factory.apply(endpoint.securedAs().name());
+                return application.handle(call, registry);
+            }
 
-    @Override
-    public HttpReply refusal(int status, String message) {
-        return JsonReplies.failure(new RestError(status, status, message));
-    }
+            @Override
+            public HttpReply refusal(int status, String message) {
+                return JsonReplies.failure(new RestError(status, status, message));
+            }
         };
     }
 

@@ -1,29 +1,29 @@
 package io.tidemark.broker.rest;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.HashMap;
-import java.util.HashSet;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import io.tidemark.broker.rest.read.ReadOptions;
-import io.tidemark.sim.SeededRandomness;
-import io.tidemark.sim.Seeds;
-import java.util.Set;
-import io.tidemark.sim.SimulatedProcess;
-import io.tidemark.sim.SimulatedScheduler;
-import io.tidemark.sim.SimulatedShard;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.broker.rest.SimulatedGateway.JsonAnswer;
+import io.tidemark.broker.rest.read.ReadOptions;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.Seeds;
+import io.tidemark.sim.SimulatedProcess;
+import io.tidemark.sim.SimulatedScheduler;
+import io.tidemark.sim.SimulatedShard;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Two gateways, with clients that choose one for each call, while leaders move, connections break and quotas delay. */
 class GatewaySimulationTest {
@@ -52,7 +52,8 @@ class GatewaySimulationTest {
             random = new SeededRandomness(seed);
             brokers = new ModelBrokers(loop, scheduler.clock(), random);
             Executor workers = process.pool("rest-worker", 2, 1_000, 3);
-            nodes = Stream.generate(() -> new SimulatedGateway(loop, workers, scheduler.clock(), brokers, random))
+            nodes = Stream
+                    .generate(() -> new SimulatedGateway(loop, workers, scheduler.clock(), brokers, random))
                     .limit(2).toList();
         }
 
@@ -61,26 +62,31 @@ class GatewaySimulationTest {
             CompletableFuture<Void> interrupted = new CompletableFuture<>();
             if (isWriting && random.oneIn(10))
                 loop.schedule(random.nextInt(50), () -> interrupted.complete(null));
-            return nodes.get(random.nextInt(nodes.size())).call(target, body, interrupted).thenApply(answer -> {
-                assertThat(scheduler.clock().monotonicMs() - startMs).isLessThan(MAX_CALL_MS);
-                assertThat(answer.status()).as("%s", answer).isIn(200, 409, 429, 503, 504);
-                return answer;
-            });
+            return nodes.get(random.nextInt(nodes.size())).call(target, body, interrupted)
+                    .thenApply(answer -> {
+                        assertThat(scheduler.clock().monotonicMs() - startMs).isLessThan(MAX_CALL_MS);
+                        assertThat(answer.status()).as("%s", answer).isIn(200, 409, 429, 503, 504);
+                        return answer;
+                    });
         }
 
         /** Repeats a step with pauses until the run ends. */
         CompletableFuture<Void> repeat(Supplier<CompletableFuture<Void>> step) {
             CompletableFuture<Void> pause = new CompletableFuture<>();
             loop.schedule(1 + random.nextInt(300), () -> pause.complete(null));
-            return pause.thenCompose(_ -> isRunning ? step.get().thenCompose(_ -> repeat(step)) : completedFuture(null));
+            return pause.thenCompose(
+                    _ -> isRunning ? step.get().thenCompose(_ -> repeat(step)) : completedFuture(null));
         }
 
         CompletableFuture<Void> write() {
             if (!isWriting)
                 return completedFuture(null);
-            List<String> values = Stream.generate(() -> "v" + random.nextLong()).limit(1 + random.nextInt(4)).toList();
-            return call("/topics/jobs", values.stream().map(each -> "{\"key\":\"%1$s\",\"value\":\"%1$s\"}".formatted(each))
-                    .collect(Collectors.joining(",", "{\"records\":[", "]}"))).thenAccept(answer -> {
+            List<String> values = Stream.generate(() -> "v" + random.nextLong()).limit(1 + random.nextInt(4))
+                    .toList();
+            return call("/topics/jobs",
+                    values.stream().map(each -> "{\"key\":\"%1$s\",\"value\":\"%1$s\"}".formatted(each))
+                            .collect(Collectors.joining(",", "{\"records\":[", "]}")))
+                    .thenAccept(answer -> {
                         for (int i = 0; i < values.size(); i++) {
                             JsonNode result = answer.body().path("offsets").path(i);
                             assertThat(answer.status() != 200 || result.path("offset").isNumber()).isTrue();
@@ -90,8 +96,10 @@ class GatewaySimulationTest {
         }
 
         CompletableFuture<Void> read() {
-            return call("/topics/jobs/partitions/0/records?max_records=3&offset=" + read.size(), "").thenAccept(
-                    answer -> answer.body().path("records").forEach(each -> read.add(each.at("/value/data").asText())));
+            return call("/topics/jobs/partitions/0/records?max_records=3&offset=" + read.size(), "")
+                    .thenAccept(
+                            answer -> answer.body().path("records")
+                                    .forEach(each -> read.add(each.at("/value/data").asText())));
         }
 
         CompletableFuture<Void> work() {
@@ -110,11 +118,13 @@ class GatewaySimulationTest {
 
         CompletableFuture<JsonAnswer> receive(int maxRecords, int timeoutMs) {
             return call("/queues/g/receive",
-                    "{\"topic\":\"jobs\",\"max_records\":%d,\"timeout\":%d}".formatted(maxRecords, timeoutMs));
+                    "{\"topic\":\"jobs\",\"max_records\":%d,\"timeout\":%d}".formatted(maxRecords,
+                            timeoutMs));
         }
 
         CompletableFuture<JsonAnswer> accept(List<JsonNode> records) {
-            return call("/queues/g/accept", "{\"receipts\":" + records.stream().map(each -> each.path("receipt")).toList() + "}");
+            return call("/queues/g/accept",
+                    "{\"receipts\":" + records.stream().map(each -> each.path("receipt")).toList() + "}");
         }
 
         JsonAnswer await(CompletableFuture<JsonAnswer> call) {
@@ -131,7 +141,8 @@ class GatewaySimulationTest {
     void resultsOfWritesAreTrueEachRecordIsReadAndAcceptedOnceAndNothingRemains() {
         Seeds.forEach("groups", 20, 1_000, seed -> {
             GatewayWorld world = new GatewayWorld(seed);
-            Stream.<Supplier<CompletableFuture<Void>>>of(world::write, world::write, world::read, world::work, world::work,
+            Stream.<Supplier<CompletableFuture<Void>>>of(world::write, world::write, world::read, world::work,
+                    world::work,
                     world::work).map(world::repeat).forEach(world.clients::add);
             for (int i = 0; i < 30; i++) {
                 world.scheduler.runForMs(world.random.nextInt(600), MAX_STEPS);
@@ -142,10 +153,12 @@ class GatewaySimulationTest {
             world.isRunning = false;
             world.scheduler.runForMs(120_000, MAX_STEPS);
 
-            assertThat(world.clients).allSatisfy(each -> assertThat(each).isDone()).allSatisfy(CompletableFuture::join);
+            assertThat(world.clients).allSatisfy(each -> assertThat(each).isDone())
+                    .allSatisfy(CompletableFuture::join);
             checkWrites(world);
             assertThat(world.stored()).isNotEmpty().allMatch(each -> each.isAccepted);
-            assertThat(world.read).isEqualTo(world.brokers.logs.getFirst().stream().map(each -> each.value).toList());
+            assertThat(world.read)
+                    .isEqualTo(world.brokers.logs.getFirst().stream().map(each -> each.value).toList());
             assertThat(world.brokers.members).isEmpty();
             assertThat(world.brokers.links).isEmpty();
         });
@@ -156,7 +169,8 @@ class GatewaySimulationTest {
         assertThat(stored).doesNotHaveDuplicates();
         world.writeResults.forEach((value, result) -> {
             if (result.path("offset").isNumber())
-                assertThat(world.brokers.logs.get(result.path("partition").asInt()).get(result.path("offset").asInt()).value)
+                assertThat(world.brokers.logs.get(result.path("partition").asInt())
+                        .get(result.path("offset").asInt()).value)
                         .isEqualTo(value);
             else if (result.path("error_code").asInt() != 504)
                 assertThat(stored).doesNotContain(value);
@@ -210,17 +224,33 @@ class GatewaySimulationTest {
     }
 
     @Test
+    void aBatchThatWouldEndangerTheHeapIsRefused() {
+        GatewayWorld world = new GatewayWorld(1);
+        world.brokers.logs.getFirst().add(new ModelBrokers.ModelRecord("x".repeat(9 << 20)));
+
+        JsonAnswer answer = world
+                .await(world.nodes.getFirst().call("/topics/jobs/partitions/0/records?offset=0", ""));
+
+        assertThat(answer.status()).isEqualTo(413);
+        world.scheduler.runForMs(60_000, MAX_STEPS);
+        assertThat(world.brokers.links).isEmpty();
+    }
+
+    @Test
     void aLeaderOfAnEarlierReleaseIsNamed() {
         GatewayWorld world = new GatewayWorld(1);
         world.isWriting = false;
         world.brokers.logs.getFirst().add(new ModelBrokers.ModelRecord("before the downgrade"));
-        List<JsonNode> records = world.await(world.receive(1, 1_000)).body().path("records").valueStream().toList();
+        List<JsonNode> records = world.await(world.receive(1, 1_000)).body().path("records").valueStream()
+                .toList();
         world.brokers.isEarlierRelease = true;
         SimulatedGateway node = world.nodes.getFirst();
 
         assertThat(List.of(world.await(node.call("/queues/g/receive", "{\"topic\":\"jobs\"}")),
-                world.await(node.call("/queues/g/accept", "{\"receipts\":[" + records.getFirst().path("receipt") + "]}"))))
-                .allMatch(each -> each.status() == 501 && each.body().toString().contains("runs an earlier release"));
+                world.await(node.call("/queues/g/accept",
+                        "{\"receipts\":[" + records.getFirst().path("receipt") + "]}"))))
+                .allMatch(each -> each.status() == 501
+                        && each.body().toString().contains("runs an earlier release"));
     }
 
     @Test
@@ -233,16 +263,21 @@ class GatewaySimulationTest {
             described.add(method.toUpperCase(Locale.ROOT) + " " + path);
             assertThat(operation.path("parameters").valueStream()
                     .map(each -> each.has("$ref") ? file.at(each.path("$ref").asText().substring(1)) : each)
-                    .filter(each -> each.path("in").asText().equals("path")).map(each -> "{" + each.path("name").asText() + "}"))
-                    .containsExactlyElementsOf(Stream.of(path.split("/")).filter(each -> each.startsWith("{")).toList());
+                    .filter(each -> each.path("in").asText().equals("path"))
+                    .map(each -> "{" + each.path("name").asText() + "}"))
+                    .containsExactlyElementsOf(
+                            Stream.of(path.split("/")).filter(each -> each.startsWith("{")).toList());
         }));
 
         List<RestRoute> routes = world.nodes.getFirst().routes;
-        assertThat(described).containsExactlyInAnyOrderElementsOf(routes.stream().map(RestRoute::toString).toList());
+        assertThat(described)
+                .containsExactlyInAnyOrderElementsOf(routes.stream().map(RestRoute::toString).toList());
         assertThat(routes).allMatch(each -> RestService.ROOTS.contains(each.pattern().getFirst()));
-        assertThat(file.findValuesAsText("$ref")).noneMatch(each -> file.at(each.substring(1)).isMissingNode());
+        assertThat(file.findValuesAsText("$ref"))
+                .noneMatch(each -> file.at(each.substring(1)).isMissingNode());
         assertThat(Stream.of("max_records", "max_bytes", "timeout")
-                .map(each -> file.at("/components/schemas/ReceiveRequest/properties/" + each + "/maximum").asInt()))
+                .map(each -> file.at("/components/schemas/ReceiveRequest/properties/" + each + "/maximum")
+                        .asInt()))
                 .containsExactly(ReadOptions.MAX_RECORDS, ReadOptions.MAX_BYTES, ReadOptions.MAX_TIMEOUT_MS);
     }
 }

@@ -1,46 +1,57 @@
 package io.tidemark.broker.rest;
 
-import org.apache.kafka.common.protocol.ApiMessage;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.RequestLink;
+import io.tidemark.broker.rest.client.LinkDialer;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.ConsolePart;
+import io.tidemark.common.status.LockedRecord;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.SettlePart;
+import io.tidemark.common.status.StatusParts;
+import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.sim.SeededRandomness;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import io.tidemark.broker.net.link.BrokerLink;
-import java.nio.ByteBuffer;
-import io.tidemark.common.port.Clock;
-import org.apache.kafka.common.compress.Compression;
-import io.tidemark.common.status.ConsolePart;
-import java.util.function.Consumer;
 import java.util.Deque;
-import org.apache.kafka.common.protocol.Errors;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import io.tidemark.broker.rest.client.LinkDialer;
-import java.util.List;
-import io.tidemark.common.status.LockedRecord;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import io.tidemark.common.wire.NodeStatusBody;
-import io.tidemark.common.status.NodeStatusRequest;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
-import io.tidemark.broker.net.link.RequestLink;
-import io.tidemark.sim.SeededRandomness;
-import java.util.Set;
-import io.tidemark.common.status.SettlePart;
-import io.tidemark.common.port.Shard;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
+import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.Assignment;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.TopicPartitions;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import io.tidemark.common.status.StatusParts;
-import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.common.Uuid;
 
 /**
  * Three brokers with one topic and one share group, as far as the gateway can tell: logs, leaders, locks and members. Their
@@ -64,7 +75,8 @@ final class ModelBrokers implements LinkDialer {
         }
     }
 
-    final List<List<ModelRecord>> logs = Stream.<List<ModelRecord>>generate(ArrayList::new).limit(PARTITIONS).toList();
+    final List<List<ModelRecord>> logs = Stream.<List<ModelRecord>>generate(ArrayList::new).limit(PARTITIONS)
+            .toList();
     final Set<String> members = new HashSet<>();
     final List<ModelLink> links = new ArrayList<>();
     /** Whether the brokers answer a detached fetch as an earlier release does. */
@@ -156,12 +168,14 @@ final class ModelBrokers implements LinkDialer {
 
         private boolean mustWait(ApiMessage request, long waitedMs) {
             if (request instanceof FetchRequestData fetch) {
-                FetchRequestData.FetchPartition wanted = fetch.topics().getFirst().partitions().getFirst();
+                FetchPartition wanted = fetch.topics().getFirst().partitions().getFirst();
                 return waitedMs < fetch.maxWaitMs() && leads(wanted.partition())
                         && wanted.fetchOffset() == logs.get(wanted.partition()).size();
             }
-            return request instanceof ShareFetchRequestData watch && watch.maxRecords() == 0 && waitedMs < 5_000
-                    && session.stream().allMatch(each -> leads(each) && logs.get(each).stream().noneMatch(this::isFree));
+            return request instanceof ShareFetchRequestData watch && watch.maxRecords() == 0
+                    && waitedMs < 5_000
+                    && session.stream()
+                            .allMatch(each -> leads(each) && logs.get(each).stream().noneMatch(this::isFree));
         }
 
         private boolean leads(int partition) {
@@ -189,10 +203,10 @@ final class ModelBrokers implements LinkDialer {
         }
 
         private ApiMessage produce(ProduceRequestData request) {
-            ProduceResponseData.TopicProduceResponse topic = new ProduceResponseData.TopicProduceResponse();
-            for (ProduceRequestData.PartitionProduceData each : request.topicData().iterator().next().partitionData()) {
+            TopicProduceResponse topic = new TopicProduceResponse();
+            for (PartitionProduceData each : request.topicData().iterator().next().partitionData()) {
                 List<ModelRecord> log = logs.get(each.index());
-                topic.partitionResponses().add(new ProduceResponseData.PartitionProduceResponse().setIndex(each.index())
+                topic.partitionResponses().add(new PartitionProduceResponse().setIndex(each.index())
                         .setErrorCode(errorOf(each.index())).setBaseOffset(log.size()));
                 if (leads(each.index()))
                     ((MemoryRecords) each.records()).records()
@@ -204,31 +218,35 @@ final class ModelBrokers implements LinkDialer {
             return response;
         }
 
-        private ApiMessage fetch(FetchRequestData.FetchPartition wanted) {
+        private ApiMessage fetch(FetchPartition wanted) {
             int end = logs.get(wanted.partition()).size();
-            return new FetchResponseData().setResponses(List.of(new FetchResponseData.FetchableTopicResponse()
+            return new FetchResponseData().setResponses(List.of(new FetchableTopicResponse()
                     .setPartitions(List.of(new FetchResponseData.PartitionData()
-                            .setErrorCode(errorOf(wanted.partition())).setHighWatermark(end).setLastStableOffset(end)
+                            .setErrorCode(errorOf(wanted.partition())).setHighWatermark(end)
+                            .setLastStableOffset(end)
                             .setRecords(batch(wanted.partition(), (int) wanted.fetchOffset()))))));
         }
 
         private ApiMessage take(ShareFetchRequestData request) {
             if (isEarlierRelease)
                 return new ShareFetchResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
-            request.topics().forEach(topic -> topic.partitions().forEach(each -> session.add(each.partitionIndex())));
-            ShareFetchResponseData.ShareFetchableTopicResponse topic = new ShareFetchResponseData.ShareFetchableTopicResponse();
+            request.topics()
+                    .forEach(topic -> topic.partitions().forEach(each -> session.add(each.partitionIndex())));
+            ShareFetchableTopicResponse topic = new ShareFetchableTopicResponse();
             int left = request.maxRecords();
             for (int partition : session) {
                 ShareFetchResponseData.PartitionData data = new ShareFetchResponseData.PartitionData()
-                        .setPartitionIndex(partition).setErrorCode(errorOf(partition)).setRecords(batch(partition, 0));
+                        .setPartitionIndex(partition).setErrorCode(errorOf(partition))
+                        .setRecords(batch(partition, 0));
                 List<ModelRecord> log = logs.get(partition);
                 for (int offset = 0; leads(partition) && left > 0 && offset < log.size(); offset++) {
                     if (!isFree(log.get(offset)))
                         continue;
                     left--;
-                    log.get(offset).lockId = ByteBuffer.wrap(request.unknownTaggedFields().getFirst().data()).getLong();
+                    log.get(offset).lockId = ByteBuffer.wrap(request.unknownTaggedFields().getFirst().data())
+                            .getLong();
                     log.get(offset).lockedUntilMs = clock.monotonicMs() + LOCK_MS;
-                    data.acquiredRecords().add(new ShareFetchResponseData.AcquiredRecords().setFirstOffset(offset)
+                    data.acquiredRecords().add(new AcquiredRecords().setFirstOffset(offset)
                             .setLastOffset(offset).setDeliveryCount((short) 1));
                 }
                 topic.partitions().add(data);
@@ -243,7 +261,8 @@ final class ModelBrokers implements LinkDialer {
                 return new NodeStatusBody(
                         StatusParts.EMPTY.with(ConsolePart.newBuilder().setDelegated(true).build()).all());
             SettlePart.Builder part = SettlePart.newBuilder();
-            for (LockedRecord each : isEarlierRelease ? List.<LockedRecord>of() : request.getSettle().getRecordsList()) {
+            for (LockedRecord each : isEarlierRelease ? List.<LockedRecord>of()
+                    : request.getSettle().getRecordsList()) {
                 ModelRecord record = logs.get(each.getPartition()).get((int) each.getOffset());
                 boolean isHeld = leads(each.getPartition()) && !record.isAccepted && !isFree(record)
                         && record.lockId == each.getLockId();
@@ -262,8 +281,8 @@ final class ModelBrokers implements LinkDialer {
 
     private ApiMessage metadata() {
         MetadataResponseData response = new MetadataResponseData();
-        response.topics().add(new MetadataResponseData.MetadataResponseTopic().setName(TOPIC).setTopicId(TOPIC_ID)
-                .setPartitions(IntStream.range(0, PARTITIONS).mapToObj(each -> new MetadataResponseData.MetadataResponsePartition()
+        response.topics().add(new MetadataResponseTopic().setName(TOPIC).setTopicId(TOPIC_ID)
+                .setPartitions(IntStream.range(0, PARTITIONS).mapToObj(each -> new MetadataResponsePartition()
                         .setPartitionIndex(each).setLeaderId(leaders[each])).toList()));
         return response;
     }
@@ -274,8 +293,8 @@ final class ModelBrokers implements LinkDialer {
         else
             members.add(request.memberId());
         return new ShareGroupHeartbeatResponseData().setMemberEpoch(1).setHeartbeatIntervalMs(5_000)
-                .setAssignment(new ShareGroupHeartbeatResponseData.Assignment().setTopicPartitions(
+                .setAssignment(new Assignment().setTopicPartitions(
                         request.memberEpoch() <= 0 || request.subscribedTopicNames().isEmpty() ? List.of()
-                                : List.of(new ShareGroupHeartbeatResponseData.TopicPartitions())));
+                                : List.of(new TopicPartitions())));
     }
 }

@@ -1,51 +1,52 @@
 package io.tidemark.broker.rest;
 
-import io.tidemark.common.access.AccessRight;
-import io.tidemark.common.port.Clock;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.status.Delegation;
-import io.tidemark.broker.rest.describe.DescribeRoutes;
-import java.util.concurrent.Executor;
-import io.tidemark.broker.rest.client.Gateway;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.tidemark.broker.http.HttpApplication;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpCaller;
 import io.tidemark.broker.http.HttpReply;
-import java.io.IOException;
-import java.net.InetAddress;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.broker.rest.call.JsonReplies;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tidemark.broker.registry.resolve.ParsedSchemas;
-import io.netty.handler.codec.http.QueryStringDecoder;
-import io.tidemark.broker.rest.queue.QueueRoutes;
-import io.tidemark.common.port.Randomness;
-import io.tidemark.broker.rest.read.ReadRoutes;
 import io.tidemark.broker.http.RecordCall;
+import io.tidemark.broker.http.RequestHead;
+import io.tidemark.broker.registry.resolve.ParsedSchemas;
 import io.tidemark.broker.registry.state.RegistryImage;
 import io.tidemark.broker.registry.state.RegistryImages;
-import io.tidemark.broker.http.RequestHead;
+import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
-import io.tidemark.broker.rest.schema.SchemaAccess;
-import io.tidemark.common.schema.parse.SchemaParser;
-import io.tidemark.common.port.Shard;
-import java.io.UncheckedIOException;
+import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.UserLinks;
-import org.apache.kafka.common.utils.Utils;
-import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.rest.describe.DescribeRoutes;
+import io.tidemark.broker.rest.queue.QueueRoutes;
+import io.tidemark.broker.rest.read.ReadRoutes;
+import io.tidemark.broker.rest.schema.SchemaAccess;
 import io.tidemark.broker.rest.write.WriteRoutes;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
+import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Randomness;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.schema.parse.SchemaParser;
+import io.tidemark.common.status.Delegation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /** The routes of one node on a simulated clock, called without a listener. */
 final class SimulatedGateway {
-    static final int MAX_LINKS = 100;
+    static final int MAX_LINKS = 1_024;
     private static final long HEAP_BYTES = 256 << 20;
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -102,7 +103,8 @@ final class SimulatedGateway {
     SimulatedGateway(Shard loop, Executor workers, Clock clock, ModelBrokers brokers, Randomness random) {
         this.workers = workers;
         RestMetrics metrics = new RestMetrics();
-        Gateway gateway = Gateway.of(0, loop, workers, clock, new UserLinks(loop, clock, brokers, metrics, MAX_LINKS), metrics,
+        Gateway gateway = Gateway.of(0, loop, workers, clock,
+                new UserLinks(loop, clock, brokers, metrics, HEAP_BYTES), metrics,
                 HEAP_BYTES);
         SchemaAccess schemas = new SchemaAccess(gateway,
                 new ValueSchemas(registry, new ParsedSchemas(SchemaParser::parse, HEAP_BYTES)));
@@ -120,13 +122,17 @@ final class SimulatedGateway {
         QueryStringDecoder url = new QueryStringDecoder(target);
         List<String> path = List.of(url.path().substring(1).split("/"));
         RequestHead head = new RequestHead(body.isEmpty() ? "GET" : "POST", path, url.parameters(),
-                Map.of("content-type", target.startsWith("/topics") ? "application/vnd.kafka.text.v2+json" : JsonReplies.JSON));
-        RestRoute route = routes.stream().filter(each -> each.matches(path) && each.method().equals(head.method()))
+                Map.of("content-type", target.startsWith("/topics") ? "application/vnd.kafka.text.v2+json"
+                        : JsonReplies.JSON));
+        RestRoute route = routes.stream()
+                .filter(each -> each.matches(path) && each.method().equals(head.method()))
                 .findFirst().orElseThrow();
         return completedFuture(new RestCall(Delegation.getDefaultInstance(),
-                new RecordCall(registry, head, Utils.utf8(body), interrupted), route.variables(path), registry))
+                new RecordCall(registry, head, Utils.utf8(body), interrupted), route.variables(path),
+                registry))
                 .thenComposeAsync(route.handler(), workers)
-                .exceptionally(failure -> JsonReplies.failure(RestError.of(failure))).thenApply(SimulatedGateway::parse);
+                .exceptionally(failure -> JsonReplies.failure(RestError.of(failure)))
+                .thenApply(SimulatedGateway::parse);
     }
 
     private static JsonAnswer parse(HttpReply reply) {

@@ -1,7 +1,5 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.rest.RestService;
-
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.access.BrokerRecognition;
 import io.tidemark.broker.api.ApiRouter;
@@ -27,6 +25,7 @@ import io.tidemark.broker.produce.ValidationThreads;
 import io.tidemark.broker.recovery.MetadataCopy;
 import io.tidemark.broker.recovery.RecoveryStatus;
 import io.tidemark.broker.registry.RegistryService;
+import io.tidemark.broker.rest.RestService;
 import io.tidemark.broker.search.SearchService;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;

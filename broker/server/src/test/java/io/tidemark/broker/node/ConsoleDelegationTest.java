@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.api.cluster.LogLevels;
-import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.console.link.LinkRefusal;
 import io.tidemark.broker.console.link.UserClients;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.common.admin.CommandException;

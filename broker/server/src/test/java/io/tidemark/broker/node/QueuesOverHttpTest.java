@@ -1,46 +1,45 @@
 package io.tidemark.broker.node;
 
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclOperation;
-import org.junit.jupiter.api.AfterAll;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import io.tidemark.common.admin.cluster.ClusterClient;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
-import java.time.Duration;
-import io.tidemark.common.admin.health.HealthFinding;
+import static io.tidemark.broker.node.RecordsNode.JSON;
+import static io.tidemark.broker.node.RecordsNode.ROOT;
+import static io.tidemark.broker.node.RecordsNode.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.admin.NewPartitions;
-import java.util.Objects;
-import java.nio.file.Path;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.clients.admin.ShareGroupDescription;
+import io.tidemark.broker.node.RecordsNode.Answer;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.health.HealthFinding;
 import io.tidemark.common.admin.health.ShareGroupDiagnosis;
 import io.tidemark.common.admin.health.read.ShareGroupReader;
-import org.apache.kafka.clients.admin.ShareMemberDescription;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
+import org.apache.kafka.clients.admin.ShareMemberDescription;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static io.tidemark.broker.node.RecordsNode.JSON;
-import static io.tidemark.broker.node.RecordsNode.ROOT;
-import static io.tidemark.broker.node.RecordsNode.values;
-
-import io.tidemark.broker.node.RecordsNode.Answer;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Receives and settles over HTTP on a real node. Each test has a group with the name of its topic. */
 @Timeout(60)
@@ -66,20 +65,24 @@ class QueuesOverHttpTest {
         node.write("verbs", 0, "accepted", "released", "rejected", "renewed", "later");
 
         JsonNode first = receive(ROOT, "verbs", 4, 0).get().ok();
-        assertThat(values(first)).as("a group's first call, which does not wait").hasSize(4);
+        assertThat(texts(first)).as("a group's first call, which does not wait").hasSize(4);
         List<String> receipts = first.findValuesAsText("receipt");
         settle(ROOT, "verbs", "accept", receipts.get(0), receipts.get(0)).ok();
         settle(ROOT, "verbs", "release", receipts.get(1)).ok();
         settle(ROOT, "verbs", "reject", receipts.get(2)).ok();
-        assertThat(settle(ROOT, "verbs", "renew", receipts.get(3)).ok().path("lock_ms").asInt()).isEqualTo(30_000);
+        assertThat(settle(ROOT, "verbs", "renew", receipts.get(3)).ok().path("lock_ms").asInt())
+                .isEqualTo(30_000);
 
         JsonNode second = receive(ROOT, "verbs", 10, PATIENT_MS).get().ok();
-        assertThat(values(second)).containsExactly("released", "later");
+        assertThat(texts(second)).containsExactly("released", "later");
         assertThat(second.findValuesAsText("delivery_count")).containsExactly("2", "1");
         Answer again = settle(ROOT, "verbs", "accept", receipts.toArray(String[]::new));
         again.assertFails(409, "3 of 4 receipts failed");
         assertThat(again.json().path("results")).hasToString("[40901,40901,40901,200]");
-        settle(ROOT, "verbs", "accept", second.findValuesAsText("receipt").toArray(String[]::new)).ok();
+        String[] last = second.findValuesAsText("receipt").toArray(String[]::new);
+        settle(ROOT, "verbs", "accept", last[1]).ok();
+        assertThat(settle(ROOT, "verbs", "reject", last).json().path("results")).hasToString("[200,40901]");
+        settle(ROOT, "verbs", "renew", last[0]).assertFails(409, "40901");
     }
 
     @Test
@@ -105,8 +108,11 @@ class QueuesOverHttpTest {
         createQueue("guarded", 1, 30_000);
         node.write("guarded", 0, "one");
         AclBinding onGroup = RecordsNode.acl("ann", AclOperation.READ, ResourceType.GROUP, "guarded");
-        node.admin.createAcls(List.of(onGroup, RecordsNode.acl("ann", AclOperation.READ, ResourceType.TOPIC, "guarded"),
-                RecordsNode.acl("bob", AclOperation.READ, ResourceType.TOPIC, "guarded"))).all().get();
+        node.admin
+                .createAcls(List.of(onGroup,
+                        RecordsNode.acl("ann", AclOperation.READ, ResourceType.TOPIC, "guarded"),
+                        RecordsNode.acl("bob", AclOperation.READ, ResourceType.TOPIC, "guarded")))
+                .all().get();
 
         receive("bob", "guarded", 1, 0).get().assertFails(403, "GROUP_AUTHORIZATION_FAILED");
         String receipt = receive("ann", "guarded", 1, PATIENT_MS).get().ok().findValue("receipt").asText();
@@ -121,29 +127,31 @@ class QueuesOverHttpTest {
     @Test
     void waitingCallsGetOneRecordEachAlsoFromANewPartition() throws Exception {
         createQueue("workers", 2, 30_000);
-        assertThat(values(receive(ROOT, "workers", 1, 0).get().ok())).isEmpty();
+        assertThat(texts(receive(ROOT, "workers", 1, 0).get().ok())).isEmpty();
         List<CompletableFuture<Answer>> calls = Stream.generate(() -> receive(ROOT, "workers", 1, PATIENT_MS))
                 .limit(5).toList();
 
         node.write("workers", 0, "a", "b");
         node.write("workers", 1, "c", "d");
         node.admin.createPartitions(Map.of("workers", NewPartitions.increaseTo(3))).all().get();
-        try (Producer<String, String> producer = new KafkaProducer<>(node.clientSettings(), new StringSerializer(),
+        try (Producer<String, String> producer = new KafkaProducer<>(node.clientSettings(),
+                new StringSerializer(),
                 new StringSerializer())) {
             producer.send(new ProducerRecord<>("workers", 2, null, "e")).get();
         }
 
         List<List<String>> received = new ArrayList<>();
         for (CompletableFuture<Answer> each : calls)
-            received.add(values(each.get().ok()));
-        assertThat(received).extracting(List::toString).containsExactlyInAnyOrder("[a]", "[b]", "[c]", "[d]", "[e]");
+            received.add(texts(each.get().ok()));
+        assertThat(received).extracting(List::toString).containsExactlyInAnyOrder("[a]", "[b]", "[c]", "[d]",
+                "[e]");
     }
 
     @Test
     void aNativeConsumerKeepsAllPartitionsAndGetsWhatHttpHasNotLocked() throws Exception {
         createQueue("mixed", 2, 30_000);
         node.write("mixed", 0, "over http", "native 0");
-        assertThat(values(receive(ROOT, "mixed", 1, PATIENT_MS).get().ok())).containsExactly("over http");
+        assertThat(texts(receive(ROOT, "mixed", 1, PATIENT_MS).get().ok())).containsExactly("over http");
         node.write("mixed", 1, "native 1");
         Map<String, Object> settings = node.clientSettings();
         settings.putAll(Map.of("group.id", "mixed", "fetch.max.wait.ms", 10));
@@ -172,12 +180,14 @@ class QueuesOverHttpTest {
 
     private void configure(String group, String key, String value) throws Exception {
         node.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group),
-                List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all().get();
+                List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all()
+                .get();
     }
 
     private CompletableFuture<Answer> receive(String user, String name, int maxRecords, int timeoutMs) {
         return node.startPost(user, "/queues/" + name + "/receive", JSON,
-                "{\"topic\":\"%s\",\"max_records\":%d,\"timeout\":%d}".formatted(name, maxRecords, timeoutMs));
+                "{\"topic\":\"%s\",\"max_records\":%d,\"timeout\":%d}".formatted(name, maxRecords,
+                        timeoutMs));
     }
 
     private Answer settle(String user, String group, String verb, String... receipts) {

@@ -1,42 +1,42 @@
 package io.tidemark.broker.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.broker.api.cluster.LogLevels;
+import io.tidemark.common.config.ConfigLoader;
+import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.common.task.StopRequest;
+import io.tidemark.sim.FailingFaultHandler;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.clients.admin.Admin;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.config.ConfigLoader;
-import io.tidemark.sim.FailingFaultHandler;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.tidemark.broker.api.cluster.LogLevels;
-import java.util.Map;
-import org.apache.kafka.clients.admin.NewTopic;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tidemark.common.system.OsDisk;
-import java.nio.file.Path;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import io.tidemark.common.task.StopRequest;
-import java.util.stream.Stream;
-import io.tidemark.common.system.SystemClock;
-import io.tidemark.common.system.SystemRandomness;
-import java.net.URI;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 
 /** A node that serves records over HTTP, with passwords and ACLs. Each user's password is its name. */
 final class RecordsNode {
@@ -95,7 +95,8 @@ final class RecordsNode {
                 http.listener=http://127.0.0.1:%4$d
                 http.records.enable=true
                 log.dirs=%5$s
-                """.formatted(ports.get(0), ports.get(1), ports.get(2), ports.get(3), root.resolve("data"));
+                """
+                .formatted(ports.get(0), ports.get(1), ports.get(2), ports.get(3), root.resolve("data"));
         node = new Node(
                 new ConfigLoader(OsDisk.INSTANCE, root)
                         .load(Files.writeString(root.resolve("server.properties"), settings)).config(),
@@ -120,13 +121,16 @@ final class RecordsNode {
     }
 
     HttpRequest.Builder request(String user, String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(3) + path)).header("Authorization",
-                "Basic " + Base64.getEncoder().encodeToString((user + ":" + user).getBytes(StandardCharsets.UTF_8)));
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(3) + path)).header(
+                "Authorization",
+                "Basic " + Base64.getEncoder()
+                        .encodeToString((user + ":" + user).getBytes(StandardCharsets.UTF_8)));
     }
 
     CompletableFuture<Answer> send(HttpRequest.Builder request) {
         return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
-                .thenApply(response -> new Answer(response.statusCode(), response.body(), response.headers()));
+                .thenApply(
+                        response -> new Answer(response.statusCode(), response.body(), response.headers()));
     }
 
     Answer get(String user, String path) {
@@ -134,7 +138,8 @@ final class RecordsNode {
     }
 
     CompletableFuture<Answer> startPost(String user, String path, String type, String body) {
-        return send(request(user, path).header("Content-Type", type).POST(HttpRequest.BodyPublishers.ofString(body)));
+        return send(request(user, path).header("Content-Type", type)
+                .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
     Answer post(String user, String path, String type, String body) {
@@ -144,11 +149,12 @@ final class RecordsNode {
     /** Writes texts to a partition. */
     void write(String topic, int partition, String... values) throws IOException {
         post(ROOT, "/topics/" + topic + "/partitions/" + partition, V2_TEXT, Stream.of(values)
-                .map(each -> "{\"value\":\"" + each + "\"}").collect(Collectors.joining(",", "{\"records\":[", "]}")))
+                .map(each -> "{\"value\":\"" + each + "\"}")
+                .collect(Collectors.joining(",", "{\"records\":[", "]}")))
                 .ok();
     }
 
-    static List<String> values(JsonNode page) {
+    static List<String> texts(JsonNode page) {
         return page.path("records").valueStream().map(each -> each.at("/value/data").asText()).toList();
     }
 

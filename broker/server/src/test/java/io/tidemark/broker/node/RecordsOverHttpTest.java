@@ -1,45 +1,44 @@
 package io.tidemark.broker.node;
 
-import org.apache.kafka.common.acl.AclOperation;
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import java.io.BufferedReader;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.apache.kafka.common.TopicPartition;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static io.tidemark.broker.node.RecordsNode.JSON;
 import static io.tidemark.broker.node.RecordsNode.ROOT;
 import static io.tidemark.broker.node.RecordsNode.V2_JSON;
 import static io.tidemark.broker.node.RecordsNode.V2_TEXT;
-import static io.tidemark.broker.node.RecordsNode.values;
+import static io.tidemark.broker.node.RecordsNode.texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.broker.node.RecordsNode.Answer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Writes and reads over HTTP on a real node, with Java's clients on the other side. */
 @Timeout(60)
@@ -90,8 +89,10 @@ class RecordsOverHttpTest {
         node.createTopic("keyed", 7, Map.of());
         try (Producer<String, String> producer = producer(node.clientSettings())) {
             for (String key : List.of("a", "order-17", "ü", ""))
-                assertThat(node.post(ROOT, "/topics/keyed", V2_TEXT, "{\"records\":[{\"key\":\"" + key + "\"}]}").ok()
-                        .at("/offsets/0/partition").asInt())
+                assertThat(
+                        node.post(ROOT, "/topics/keyed", V2_TEXT, "{\"records\":[{\"key\":\"" + key + "\"}]}")
+                                .ok()
+                                .at("/offsets/0/partition").asInt())
                         .isEqualTo(producer.send(new ProducerRecord<>("keyed", key, "")).get().partition());
         }
     }
@@ -100,8 +101,9 @@ class RecordsOverHttpTest {
     void aRefusedRecordFailsTheCallWithTheBrokersMessageAndOtherPartitionsAreWritten() throws Exception {
         node.createTopic("compacted", 2, Map.of("cleanup.policy", "compact"));
 
-        Answer answer = node.post(ROOT, "/topics/compacted", V2_TEXT, """
-                {"records": [{"partition": 0, "key": "a"}, {"partition": 1, "key": "b"}, {"partition": 1}]}""");
+        Answer answer = node.post(ROOT, "/topics/compacted", V2_TEXT,
+                """
+                        {"records": [{"partition": 0, "key": "a"}, {"partition": 1, "key": "b"}, {"partition": 1}]}""");
 
         answer.assertFails(422, "2 of 3 records failed");
         assertThat(answer.json().at("/offsets/0/offset").isInt()).isTrue();
@@ -115,10 +117,12 @@ class RecordsOverHttpTest {
         String fits = "{\"value\":\"" + "x".repeat(900) + "\"},";
 
         Answer answer = node.post(ROOT, "/topics/small", V2_TEXT,
-                "{\"records\":[" + fits.repeat(20) + "{\"value\":\"" + "x".repeat(3_000) + "\"}," + fits + "{}]}");
+                "{\"records\":[" + fits.repeat(20) + "{\"value\":\"" + "x".repeat(3_000) + "\"}," + fits
+                        + "{}]}");
 
         answer.assertFails(413, "3 of 23 records failed");
-        assertThat(node.get(ROOT, "/topics/small/partitions/0/offsets").ok().path("end_offset").asInt()).isEqualTo(20);
+        assertThat(node.get(ROOT, "/topics/small/partitions/0/offsets").ok().path("end_offset").asInt())
+                .isEqualTo(20);
     }
 
     @Test
@@ -127,14 +131,16 @@ class RecordsOverHttpTest {
         String one = "{\"records\":[{}]}";
 
         node.post(ROOT, "/topics/missing", V2_JSON, one).assertFails(404, "40401");
-        node.post(ROOT, "/topics/empty", V2_JSON, "{\"records\":[{},{\"partition\":1}]}").assertFails(404, "40402");
+        node.post(ROOT, "/topics/empty", V2_JSON, "{\"records\":[{},{\"partition\":1}]}").assertFails(404,
+                "40402");
         node.post(ROOT, "/topics/empty", JSON, one).assertFails(415, "FORMAT");
         node.post(ROOT, "/topics/__consumer_offsets/x", V2_JSON, one).assertFails(404, "openapi.json");
         node.post(ROOT, "/consumers/g", JSON, "{}").assertFails(501, "/queues/GROUP/receive");
         node.get(ROOT, "/queues/g/receive").assertFails(405, "POST");
         node.get(ROOT, "/topics/empty/partitions/0/records?offset=1").assertFails(416, "earliest");
         node.get("nobody", "/topics").assertFails(401, "error_code");
-        assertThat(node.get(ROOT, "/topics/empty/partitions/0/offsets").ok().path("end_offset").asInt()).isZero();
+        assertThat(node.get(ROOT, "/topics/empty/partitions/0/offsets").ok().path("end_offset").asInt())
+                .isZero();
     }
 
     @Test
@@ -144,13 +150,17 @@ class RecordsOverHttpTest {
         int id = node.post(ROOT, "/topics/orders", AVRO,
                 "{\"records\":[{\"value\":{\"id\":9007199254740993}}],\"value_schema\":" + ORDER + "}").ok()
                 .path("value_schema_id").asInt();
-        assertThat(node.post(ROOT, v3("orders"), JSON, "{\"value\":{\"data\":{\"id\":2}}}").ok().at("/value/schema_id")
+        assertThat(node.post(ROOT, v3("orders"), JSON, "{\"value\":{\"data\":{\"id\":2}}}").ok()
+                .at("/value/schema_id")
                 .asInt()).isEqualTo(id);
-        node.post(ROOT, "/topics/orders", AVRO, "{\"value_schema_id\":" + id + ",\"records\":[{\"value\":{}}]}")
+        node.post(ROOT, "/topics/orders", AVRO,
+                "{\"value_schema_id\":" + id + ",\"records\":[{\"value\":{}}]}")
                 .assertFails(422, "42203");
-        node.post(ROOT, "/topics/orders", V2_JSON, "{\"records\":[{\"value\":{}}]}").assertFails(422, "INVALID_RECORD");
+        node.post(ROOT, "/topics/orders", V2_JSON, "{\"records\":[{\"value\":{}}]}").assertFails(422,
+                "INVALID_RECORD");
 
-        assertThat(node.get(ROOT, "/topics/orders/partitions/0/records?format=schema").ok().findValues("data"))
+        assertThat(
+                node.get(ROOT, "/topics/orders/partitions/0/records?format=schema").ok().findValues("data"))
                 .hasToString("[{\"id\":9007199254740993}, {\"id\":2}]");
     }
 
@@ -166,7 +176,8 @@ class RecordsOverHttpTest {
         node.post("bob", "/topics/inbox", V2_JSON, one).assertFails(403, "40301");
         node.post("ann", "/topics/secret", V2_JSON, one).assertFails(403, "40301");
         node.post("ann", "/topics/unknown", V2_JSON, one).assertFails(403, "40301");
-        node.post("bob", "/topics/inbox", AVRO, "{\"records\":[{\"value\":{\"id\":1}}],\"value_schema\":" + ORDER + "}")
+        node.post("bob", "/topics/inbox", AVRO,
+                "{\"records\":[{\"value\":{\"id\":1}}],\"value_schema\":" + ORDER + "}")
                 .assertFails(403, "registry");
         node.get("ann", "/topics/inbox/partitions/0/records").assertFails(403, "40301");
         assertThat(node.get("bob", "/topics/inbox/partitions/0/records").ok().path("records")).hasSize(1);
@@ -176,8 +187,11 @@ class RecordsOverHttpTest {
     @Test
     void aUserAboveItsQuotaIsRefusedOnEveryConnectionAndOthersAreNot() throws Exception {
         node.createTopic("metered", 1, Map.of());
-        node.admin.alterClientQuotas(List.of(new ClientQuotaAlteration(new ClientQuotaEntity(Map.of("user", "slow")),
-                List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1_000.0))))).all().get();
+        node.admin
+                .alterClientQuotas(
+                        List.of(new ClientQuotaAlteration(new ClientQuotaEntity(Map.of("user", "slow")),
+                                List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1_000.0)))))
+                .all().get();
         String large = "{\"records\":[{\"value\":\"" + "x".repeat(500_000) + "\"}]}";
 
         node.post("slow", "/topics/metered", V2_TEXT, large).ok();
@@ -185,14 +199,16 @@ class RecordsOverHttpTest {
 
         refused.assertFails(429, "quota");
         assertThat(refused.headers().firstValueAsLong("Retry-After").orElseThrow()).isGreaterThan(1);
-        assertThat(node.post(ROOT, "/topics/metered", V2_TEXT, large).ok().at("/offsets/0/offset").asInt()).isOne();
+        assertThat(node.post(ROOT, "/topics/metered", V2_TEXT, large).ok().at("/offsets/0/offset").asInt())
+                .isOne();
     }
 
     @Test
     void pagesSkipAbortedRecordsAndNoRecordBlocksThem() throws Exception {
         node.createTopic("paged", 1, Map.of());
         Map<String, Object> settings = node.clientSettings();
-        settings.putAll(Map.of("transactional.id", "t", "compression.type", "gzip", "max.request.size", 8 << 20));
+        settings.putAll(
+                Map.of("transactional.id", "t", "compression.type", "gzip", "max.request.size", 8 << 20));
         try (Producer<String, String> producer = producer(settings)) {
             producer.initTransactions();
             for (String value : List.of("first", "aborted", "x".repeat(5 << 20), "last")) {
@@ -206,13 +222,17 @@ class RecordsOverHttpTest {
         }
         List<String> read = new ArrayList<>();
         for (long offset = 0; read.size() < 3;) {
-            JsonNode page = node.get(ROOT, "/topics/paged/partitions/0/records?max_bytes=1&offset=" + offset).ok();
-            page.path("records").forEach(each -> read.add(each.has("error") ? "omitted" : each.at("/value/data").asText()));
+            JsonNode page = node.get(ROOT, "/topics/paged/partitions/0/records?max_bytes=1&offset=" + offset)
+                    .ok();
+            page.path("records").forEach(
+                    each -> read.add(each.has("error") ? "omitted" : each.at("/value/data").asText()));
             offset = page.path("next_offset").asLong();
         }
 
         assertThat(read).containsExactly("first", "omitted", "last");
-        assertThat(values(node.get(ROOT, "/topics/paged/partitions/0/records?isolation_level=read_uncommitted&max_records=2")
+        assertThat(texts(node
+                .get(ROOT,
+                        "/topics/paged/partitions/0/records?isolation_level=read_uncommitted&max_records=2")
                 .ok())).containsExactly("first", "aborted");
     }
 
@@ -220,7 +240,8 @@ class RecordsOverHttpTest {
     void aStreamTellsItsPositionFollowsTheLogAndResumes() throws Exception {
         node.createTopic("events", 1, Map.of());
         node.write("events", 0, "old");
-        CompletableFuture<Answer> poll = node.send(node.request(ROOT, "/topics/events/partitions/0/records?offset=1&timeout=30000"));
+        CompletableFuture<Answer> poll = node
+                .send(node.request(ROOT, "/topics/events/partitions/0/records?offset=1&timeout=30000"));
 
         try (BufferedReader stream = stream("")) {
             assertThat(event(stream)).contains("event: position\nid: 1\n");
@@ -230,7 +251,7 @@ class RecordsOverHttpTest {
         try (BufferedReader stream = stream("2")) {
             assertThat(event(stream)).contains("id: 3\n", "\"b\\nc\"");
         }
-        assertThat(values(poll.get().ok())).containsExactly("a", "b\nc");
+        assertThat(texts(poll.get().ok())).containsExactly("a", "b\nc");
     }
 
     private BufferedReader stream(String lastEventId) throws Exception {

@@ -1,6 +1,5 @@
 package io.tidemark.common.status;
 
-
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;

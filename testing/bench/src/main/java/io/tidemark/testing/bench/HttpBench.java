@@ -1,10 +1,10 @@
 package io.tidemark.testing.bench;
 
+import static io.tidemark.testing.bench.Targets.atLeast;
+
 import io.tidemark.testing.bench.http.HttpWritesPart;
 import java.util.List;
 import java.util.Map;
-
-import static io.tidemark.testing.bench.Targets.atLeast;
 
 /** Measures writing batches over HTTP beside Java's producer. The argument {@code --dir DIR} sets the directory. */
 public final class HttpBench {

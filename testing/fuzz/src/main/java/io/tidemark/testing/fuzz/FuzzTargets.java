@@ -1,11 +1,10 @@
 package io.tidemark.testing.fuzz;
 
-import io.tidemark.broker.rest.queue.QueueBodyFuzzer;
-import io.tidemark.broker.rest.write.WriteBodyFuzzer;
-
 import io.tidemark.broker.backup.restore.BackupFuzzer;
 import io.tidemark.broker.fetch.TaggedFieldFuzzer;
 import io.tidemark.broker.http.RequestLineFuzzer;
+import io.tidemark.broker.rest.queue.QueueBodyFuzzer;
+import io.tidemark.broker.rest.write.WriteBodyFuzzer;
 import io.tidemark.broker.search.BatchFuzzer;
 import io.tidemark.broker.search.FilterFuzzer;
 import io.tidemark.common.config.ConfigFuzzer;

@@ -1,8 +1,8 @@
 package io.tidemark.broker.console.link;
 
-import io.tidemark.broker.http.LinkEnvironment;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.common.status.ConsolePart;

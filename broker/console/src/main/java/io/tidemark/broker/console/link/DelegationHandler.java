@@ -1,7 +1,7 @@
 package io.tidemark.broker.console.link;
 
-import io.tidemark.broker.http.LinkEnvironment;
 import com.google.protobuf.Message;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.broker.operation.NodeOperation;

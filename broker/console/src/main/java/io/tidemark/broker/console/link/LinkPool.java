@@ -1,8 +1,8 @@
 package io.tidemark.broker.console.link;
 
-import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.console.link.DelegatedLink.Borrower;
 import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.system.EventLoopShard;
 import java.util.LinkedHashMap;

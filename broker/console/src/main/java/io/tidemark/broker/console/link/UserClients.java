@@ -1,7 +1,7 @@
 package io.tidemark.broker.console.link;
 
-import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.status.Delegation;

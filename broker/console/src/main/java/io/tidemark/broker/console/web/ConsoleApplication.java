@@ -1,9 +1,9 @@
 package io.tidemark.broker.console.web;
 
-import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.console.link.UserClients;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.MissingTopic;

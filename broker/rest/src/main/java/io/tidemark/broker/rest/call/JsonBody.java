@@ -1,15 +1,15 @@
 package io.tidemark.broker.rest.call;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.io.IOException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
 import io.tidemark.common.text.TextEncoding;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Reads the body of a request from front to back, without building a tree. Each method for a value reads the current one,
@@ -59,7 +59,8 @@ public final class JsonBody {
             return values;
         } catch (IOException e) {
             throw RestError.malformed("The body is not valid JSON: "
-                    + (e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage()));
+                    + (e instanceof JsonProcessingException json ? json.getOriginalMessage()
+                            : e.getMessage()));
         }
     }
 
@@ -114,7 +115,8 @@ public final class JsonBody {
     }
 
     public int number(int min, int max) throws IOException {
-        if (!parser.hasToken(JsonToken.VALUE_NUMBER_INT) || parser.getNumberType() != JsonParser.NumberType.INT
+        if (!parser.hasToken(JsonToken.VALUE_NUMBER_INT)
+                || parser.getNumberType() != JsonParser.NumberType.INT
                 || parser.getIntValue() < min || parser.getIntValue() > max)
             throw invalid("must be a whole number from " + min + " to " + max);
         return parser.getIntValue();

@@ -1,16 +1,16 @@
 package io.tidemark.broker.rest.call;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.http.RequestHead;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import io.tidemark.broker.http.HttpReply;
-import java.io.IOException;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import io.tidemark.broker.http.RequestHead;
-import java.io.UncheckedIOException;
 
 /** Writes the replies in JSON. */
 public final class JsonReplies {
@@ -31,7 +31,7 @@ public final class JsonReplies {
         return of(null, content);
     }
 
-    /** @param failure decides on the status; null if there is none */
+    /** Returns a reply with the status of a failure, or 200 without one. */
     public static HttpReply of(@Nullable RestError failure, JsonContent content) {
         return of(failure, bytes(content));
     }
@@ -64,7 +64,8 @@ public final class JsonReplies {
     /** Returns the error that stands for those of a call's parts: one in doubt, since a retry may repeat it, or the first. */
     public static @Nullable RestError summary(List<RestError> errors, int total, String parts) {
         return errors.stream().filter(RestError::isInDoubt).findFirst().or(() -> errors.stream().findFirst())
-                .map(each -> total == 1 ? each : each.at(errors.size() + " of " + total + " " + parts + " failed"))
+                .map(each -> total == 1 ? each
+                        : each.at(errors.size() + " of " + total + " " + parts + " failed"))
                 .orElse(null);
     }
 

@@ -1,11 +1,11 @@
 package io.tidemark.broker.rest.call;
 
-import java.util.Base64;
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.io.IOException;
-import com.fasterxml.jackson.core.JsonParser;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 
 /**
  * A JSON value as it was sent: a part of a body that is valid JSON in UTF-8. Its methods throw a {@link RestError} if the
@@ -30,7 +30,8 @@ public record JsonSlice(byte[] body, int start, int end, boolean hasEscapes) {
         try (JsonParser parser = JsonBody.FACTORY.createParser(body, start, end - start)) {
             parser.nextToken();
             return StandardCharsets.UTF_8.newEncoder().encode(
-                    CharBuffer.wrap(parser.getTextCharacters(), parser.getTextOffset(), parser.getTextLength()));
+                    CharBuffer.wrap(parser.getTextCharacters(), parser.getTextOffset(),
+                            parser.getTextLength()));
         } catch (IOException _) {
             throw RestError.invalid("the string has half a surrogate pair, which UTF-8 cannot store.");
         }

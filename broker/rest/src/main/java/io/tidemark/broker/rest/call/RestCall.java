@@ -1,13 +1,13 @@
 package io.tidemark.broker.rest.call;
 
-import io.tidemark.common.status.Delegation;
 import io.tidemark.broker.http.HttpApplication;
+import io.tidemark.broker.http.RecordCall;
+import io.tidemark.common.status.Delegation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import io.tidemark.broker.http.RecordCall;
 
 /**
  * A call with its user, as brokers are told of it. Its methods throw a {@link RestError} for what is malformed.

@@ -1,13 +1,13 @@
 package io.tidemark.broker.rest.call;
 
-import java.util.concurrent.CompletionException;
-import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.common.system.OutOfMemory;
 import io.tidemark.common.text.Printable;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Why a call or one of its records has failed. The message is for the client, and names cause and remedy. */
 public final class RestError extends RuntimeException {
@@ -22,7 +22,7 @@ public final class RestError extends RuntimeException {
     private final int code;
     private final long retryAfterMs;
 
-    /** @param code Confluent's where it has one, and otherwise the status */
+    /** The code is Confluent's where it has one, and otherwise the status. */
     public RestError(int status, int code, String message) {
         this(status, code, message, 0);
     }
@@ -80,8 +80,10 @@ public final class RestError extends RuntimeException {
             case TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
                 forbidden(message);
             case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE -> tooLarge(message);
-            case INVALID_RECORD, INVALID_TIMESTAMP, INVALID_TOPIC_EXCEPTION, INVALID_REQUEST, INVALID_GROUP_ID,
-                    POLICY_VIOLATION -> invalid(message);
+            case INVALID_RECORD, INVALID_TIMESTAMP, INVALID_TOPIC_EXCEPTION, INVALID_REQUEST,
+                    INVALID_GROUP_ID,
+                    POLICY_VIOLATION ->
+                invalid(message);
             case GROUP_ID_NOT_FOUND -> new RestError(409, 409, message);
             case REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND, KAFKA_STORAGE_ERROR -> inDoubt(message);
             case UNSUPPORTED_VERSION -> unsupported(message);
@@ -105,7 +107,8 @@ public final class RestError extends RuntimeException {
         if (cause instanceof RejectedExecutionException)
             return inDoubt("This node is overloaded or stopping.");
         OutOfMemory.escalate(failure);
-        LoggerFactory.getLogger(RestError.class).error("Unexpected error in an HTTP call for records", failure);
+        LoggerFactory.getLogger(RestError.class).error("Unexpected error in an HTTP call for records",
+                failure);
         return new RestError(500, 500, "The request has failed; the node's log has the reason.");
     }
 

@@ -1,12 +1,15 @@
 package io.tidemark.broker.rest.call;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.Locale;
 import io.tidemark.common.metrics.MetricFamily;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The metrics of records over HTTP. Safe on any thread. */
 public final class RestMetrics implements MetricSource {
@@ -15,12 +18,17 @@ public final class RestMetrics implements MetricSource {
         WRITTEN, WRITE_FAILED, READ, RECEIVED, ACCEPTED, RELEASED, REJECTED, RENEWED, RECEIPT_FAILED
     }
 
-    private final AtomicLongArray records = new AtomicLongArray(RecordEvent.values().length);
+    private final Map<RecordEvent, LongAdder> records = new EnumMap<>(RecordEvent.class);
     private final AtomicInteger links = new AtomicInteger();
     private final AtomicLong retries = new AtomicLong();
 
+    public RestMetrics() {
+        for (RecordEvent each : RecordEvent.values())
+            records.put(each, new LongAdder());
+    }
+
     public void count(RecordEvent event, long count) {
-        records.addAndGet(event.ordinal(), count);
+        Objects.requireNonNull(records.get(event)).add(count);
     }
 
     public void countRetry() {
@@ -35,8 +43,7 @@ public final class RestMetrics implements MetricSource {
     public void addTo(MetricPage page) {
         MetricFamily events = page.counter("tidemark_http_records_total",
                 "Records over HTTP, by what has happened to them.", "event");
-        for (RecordEvent each : RecordEvent.values())
-            events.add(records.get(each.ordinal()), each.name().toLowerCase(Locale.ROOT));
+        records.forEach((event, count) -> events.add(count.sum(), event.name().toLowerCase(Locale.ROOT)));
         page.counter("tidemark_http_record_retries_total",
                 "Requests to brokers that were repeated for HTTP clients.").add(retries.get());
         page.gauge("tidemark_http_record_links", "Connections to brokers on behalf of HTTP clients.")

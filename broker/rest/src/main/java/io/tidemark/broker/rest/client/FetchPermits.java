@@ -1,11 +1,11 @@
 package io.tidemark.broker.rest.client;
 
+import io.tidemark.common.port.Shard;
 import java.util.ArrayDeque;
-import java.util.concurrent.CompletableFuture;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import io.tidemark.common.port.Shard;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**

@@ -1,21 +1,23 @@
 package io.tidemark.broker.rest.client;
 
-import org.apache.kafka.common.protocol.ApiMessage;
-import io.tidemark.common.port.Clock;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.status.Delegation;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.List;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.broker.rest.call.RestError;
-import io.tidemark.broker.rest.call.RestMetrics;
-import io.tidemark.common.port.Shard;
-import java.util.function.Supplier;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.Delegation;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the routes work with. The methods are safe on any thread; {@code links} is used only on the event loop.
@@ -63,9 +65,9 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
         return onLoop(() -> links.send(user, broker, version, request, responseType));
     }
 
-    /** @param topics null for all */
+    /** Asks this broker for the metadata of some topics; null stands for all. */
     public CompletableFuture<MetadataResponseData> metadata(Delegation user,
-            @Nullable List<MetadataRequestData.MetadataRequestTopic> topics) {
+            @Nullable List<MetadataRequestTopic> topics) {
         return call(user, nodeId, METADATA_VERSION,
                 new MetadataRequestData().setTopics(topics).setAllowAutoTopicCreation(false),
                 MetadataResponseData.class);
@@ -80,10 +82,11 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
     /** Waits before a retry, which then looks up the leaders again. */
     public CompletableFuture<Void> backOff(TopicQuery query, RestError error) {
         metrics.countRetry();
-        return pause(Math.max(RETRY_PAUSE_MS, error.retryAfterMs())).thenRun(() -> routes.forget(query));
+        return pause(Math.max(RETRY_PAUSE_MS, error.retryAfterMs())).thenRunAsync(() -> routes.forget(query),
+                loop);
     }
 
-    /** Runs an action with the leaders of a topic, and again after a temporary error. Repeating it must be harmless. */
+    /** Runs an action on the event loop with the leaders of a topic, and again after a temporary error. */
     public <T> CompletableFuture<T> retrying(TopicQuery query,
             Function<TopicRoute, CompletableFuture<T>> action) {
         return retrying(query, action, nowMs() + RETRY_TIMEOUT_MS);
@@ -91,7 +94,7 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
 
     private <T> CompletableFuture<T> retrying(TopicQuery query,
             Function<TopicRoute, CompletableFuture<T>> action, long deadlineMs) {
-        return route(query).thenCompose(action).exceptionallyCompose(failure -> {
+        return onLoop(() -> route(query).thenCompose(action)).exceptionallyCompose(failure -> {
             RestError error = RestError.of(failure);
             return error.isTemporary() && error.retryAfterMs() <= MAX_QUOTA_DELAY_MS && nowMs() < deadlineMs
                     ? backOff(query, error).thenCompose(_ -> retrying(query, action, deadlineMs))

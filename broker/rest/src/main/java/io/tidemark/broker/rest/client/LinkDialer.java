@@ -1,12 +1,12 @@
 package io.tidemark.broker.rest.client;
 
+import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.BrokerLink;
-import io.tidemark.common.system.EventLoopShard;
-import io.tidemark.broker.http.LinkEnvironment;
-import org.apache.kafka.common.Node;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.common.system.EventLoopShard;
+import org.apache.kafka.common.Node;
 
 /** Opens the gateway's connections to brokers. Used on its event loop. */
 @FunctionalInterface
@@ -14,7 +14,7 @@ public interface LinkDialer {
     /** The client id of all requests for HTTP clients, to which quotas can refer. */
     String CLIENT_ID = "tidemark-http";
 
-    /** @throws RestError if the broker has no address */
+    /** Starts to connect; throws a {@link RestError} if the broker has no address. */
     RequestLink open(int broker, BrokerLink.Listener listener);
 
     static LinkDialer of(EventLoopShard loop, LinkEnvironment node) {

@@ -1,12 +1,12 @@
 package io.tidemark.broker.rest.client;
 
-import java.util.concurrent.CompletableFuture;
+import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.common.port.Shard;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shares a lookup among the calls that need it at once, and keeps a successful one for a second. So a busy client causes

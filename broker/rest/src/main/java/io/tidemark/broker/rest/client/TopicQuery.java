@@ -1,11 +1,11 @@
 package io.tidemark.broker.rest.client;
 
-import io.tidemark.common.status.Delegation;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.broker.rest.call.RestError;
-import org.apache.kafka.common.internals.Topic;
+import io.tidemark.common.status.Delegation;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.jspecify.annotations.Nullable;
 
 /** A topic that a user asks for, by its name or else by its id. */
 public record TopicQuery(Delegation user, @Nullable String name, Uuid id) {
@@ -19,8 +19,8 @@ public record TopicQuery(Delegation user, @Nullable String name, Uuid id) {
         return new TopicQuery(user, null, id);
     }
 
-    MetadataRequestData.MetadataRequestTopic toRequest() {
-        return new MetadataRequestData.MetadataRequestTopic().setName(name).setTopicId(id);
+    MetadataRequestTopic toRequest() {
+        return new MetadataRequestTopic().setName(name).setTopicId(id);
     }
 
     @Override

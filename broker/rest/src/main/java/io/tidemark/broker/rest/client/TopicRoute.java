@@ -1,17 +1,19 @@
 package io.tidemark.broker.rest.client;
 
-import org.apache.kafka.common.protocol.Errors;
-import java.util.List;
-import org.apache.kafka.common.message.MetadataResponseData;
 import io.tidemark.broker.rest.call.RestError;
+import java.util.List;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
 
 /** A topic with its partitions, in the order of their numbers. Nobody changes them. */
-public record TopicRoute(String name, Uuid id, List<MetadataResponseData.MetadataResponsePartition> partitions) {
+public record TopicRoute(String name, Uuid id, List<MetadataResponsePartition> partitions) {
     public static final int UNKNOWN_TOPIC = 40401;
 
     static TopicRoute of(TopicQuery query, MetadataResponseData response) {
-        MetadataResponseData.MetadataResponseTopic topic = response.topics().iterator().next();
+        MetadataResponseTopic topic = response.topics().iterator().next();
         return switch (Errors.forCode(topic.errorCode())) {
             case NONE -> new TopicRoute(String.valueOf(topic.name()), topic.topicId(), topic.partitions());
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID ->
@@ -22,8 +24,8 @@ public record TopicRoute(String name, Uuid id, List<MetadataResponseData.Metadat
         };
     }
 
-    /** @throws RestError if there is no such partition */
-    public MetadataResponseData.MetadataResponsePartition partition(int index) {
+    /** Returns a partition; throws a {@link RestError} if there is no such one. */
+    public MetadataResponsePartition partition(int index) {
         if (index >= partitions.size())
             throw new RestError(404, 40402, "The topic %s has no partition %d; its last one is %d."
                     .formatted(name, index, partitions.size() - 1));
@@ -34,7 +36,7 @@ public record TopicRoute(String name, Uuid id, List<MetadataResponseData.Metadat
         return partition(index).leaderId() >= 0;
     }
 
-    /** @throws RestError if the partition has none */
+    /** Returns a partition's leader; throws a {@link RestError} if it has none. */
     public int leader(int index) {
         if (!hasLeader(index))
             throw RestError.unavailable("The partition " + name + "-" + index + " has no leader.");

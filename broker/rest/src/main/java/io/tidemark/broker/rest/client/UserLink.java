@@ -1,29 +1,30 @@
 package io.tidemark.broker.rest.client;
 
-import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.ArrayDeque;
-import org.apache.kafka.common.record.internal.BaseRecords;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import io.tidemark.broker.net.link.BrokerLink;
-import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.status.ConsolePart;
-import java.util.function.Consumer;
-import io.tidemark.common.status.Delegation;
-import java.util.Deque;
-import org.apache.kafka.common.message.FetchResponseData;
-import java.util.List;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import io.tidemark.common.status.NodeStatusApi;
-import io.tidemark.common.wire.NodeStatusBody;
-import io.tidemark.common.status.NodeStatusRequest;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.common.port.Shard;
-import org.apache.kafka.common.message.ShareFetchResponseData;
+import io.tidemark.common.status.ConsolePart;
+import io.tidemark.common.status.Delegation;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.StatusParts;
+import io.tidemark.common.wire.NodeStatusBody;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
-import static java.util.concurrent.CompletableFuture.failedFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to a broker that carries requests only after the broker has confirmed whose they are. It never reconnects. A
@@ -31,7 +32,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
  */
 public final class UserLink implements BrokerLink.Listener {
     /** How long a broker may take to respond. Requests that wait there have shorter timeouts of their own. */
-    static final int RESPONSE_TIMEOUT_MS = 20_000;
+    private static final int RESPONSE_TIMEOUT_MS = 20_000;
 
     private record LinkCall(short version, ApiMessage request, CompletableFuture<ApiMessage> response,
             Shard.Timer timeout) {}
@@ -39,6 +40,7 @@ public final class UserLink implements BrokerLink.Listener {
     private final Shard loop;
     private final Delegation user;
     private final int broker;
+    private final long maxFetchedBytes;
     private final Consumer<UserLink> whenClosed;
     /** Both are bounded by the calls in progress on the listener. */
     private final Deque<LinkCall> unsent = new ArrayDeque<>();
@@ -47,10 +49,12 @@ public final class UserLink implements BrokerLink.Listener {
     private boolean isDelegated;
     private boolean isClosed;
 
-    UserLink(Shard loop, LinkDialer dialer, Delegation user, int broker, Consumer<UserLink> whenClosed) {
+    UserLink(Shard loop, LinkDialer dialer, Delegation user, int broker, long maxFetchedBytes,
+            Consumer<UserLink> whenClosed) {
         this.loop = loop;
         this.user = user;
         this.broker = broker;
+        this.maxFetchedBytes = maxFetchedBytes;
         this.whenClosed = whenClosed;
         link = dialer.open(broker, this);
     }
@@ -109,18 +113,30 @@ public final class UserLink implements BrokerLink.Listener {
     private void onResponse(ApiMessage response) {
         LinkCall call = sent.remove();
         call.timeout().cancel();
+        flush();
+        try {
+            copyRecords(response);
+            call.response().complete(response);
+        } catch (RestError tooLarge) {
+            call.response().completeExceptionally(tooLarge);
+        }
+    }
+
+    private void copyRecords(ApiMessage response) {
         if (response instanceof FetchResponseData fetched)
             fetched.responses().forEach(
                     topic -> topic.partitions().forEach(each -> each.setRecords(copy(each.records()))));
         else if (response instanceof ShareFetchResponseData taken)
             taken.responses().forEach(
                     topic -> topic.partitions().forEach(each -> each.setRecords(copy(each.records()))));
-        flush();
-        call.response().complete(response);
     }
 
     /** The records of a response are a part of its frame, which is released soon. */
-    private static MemoryRecords copy(@Nullable BaseRecords records) {
+    private MemoryRecords copy(@Nullable BaseRecords records) {
+        if (records != null && records.sizeInBytes() > maxFetchedBytes)
+            throw RestError.tooLarge(
+                    "The next batch has " + records.sizeInBytes() + " bytes, and this node's heap allows "
+                            + maxFetchedBytes + " over HTTP; read it with a Kafka client.");
         return records instanceof MemoryRecords inFrame
                 ? MemoryRecords.readableRecords(ByteBuffer.wrap(Utils.toArray(inFrame.buffer())))
                 : MemoryRecords.EMPTY;

@@ -1,26 +1,27 @@
 package io.tidemark.broker.rest.client;
 
-import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.ArrayList;
-import io.tidemark.common.port.Clock;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.status.Delegation;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchResponseData;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.function.IntPredicate;
-import java.util.List;
-import org.apache.kafka.common.message.ListOffsetsResponseData;
-import java.util.Map;
-import org.apache.kafka.common.message.MetadataResponseData;
-import java.util.Optional;
-import org.apache.kafka.common.message.ProduceResponseData;
+import io.tidemark.broker.http.HttpLimits;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
-import java.util.Set;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.Delegation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * All links of the gateway. The calls of one user share a few links to each broker, which close when they are idle. Owned by
@@ -29,9 +30,11 @@ import io.tidemark.common.port.Shard;
 public final class UserLinks {
     /** Further calls of a user are pipelined on these, except those that wait at the broker. */
     private static final int MAX_SHARED_LINKS = 4;
-    static final int MAX_IDLE_MS = 30_000;
+    /** A first batch comes whole, whatever the limits of its fetch. */
+    private static final int FETCHED_HEAP_SHARE = 32;
+    private static final int MAX_IDLE_MS = 30_000;
     /** The time for a fenced broker to send its last responses. */
-    static final int FENCED_GRACE_MS = 1_000;
+    private static final int FENCED_GRACE_MS = 1_000;
 
     private record LinkTarget(Delegation user, int broker) {}
 
@@ -52,20 +55,22 @@ public final class UserLinks {
     private final Clock clock;
     private final LinkDialer dialer;
     private final RestMetrics metrics;
+    /** All principals together may have twice as many links. */
     private final int maxPerPrincipal;
+    private final long maxFetchedBytes;
     private final Set<UserLink> open = new HashSet<>();
     private final Map<String, Integer> countByPrincipal = new HashMap<>();
     private final Map<LinkTarget, List<PooledLink>> pools = new HashMap<>();
     /** A broker only mutes the connection of a user who exceeds a quota, and the next call could use another one. */
     private final Map<QuotaOfUser, Long> throttledUntilMs = new HashMap<>();
 
-    /** @param maxPerPrincipal all principals together may have twice as many links */
-    public UserLinks(Shard loop, Clock clock, LinkDialer dialer, RestMetrics metrics, int maxPerPrincipal) {
+    public UserLinks(Shard loop, Clock clock, LinkDialer dialer, RestMetrics metrics, long heapBytes) {
         this.loop = loop;
         this.clock = clock;
         this.dialer = dialer;
         this.metrics = metrics;
-        this.maxPerPrincipal = maxPerPrincipal;
+        maxPerPrincipal = HttpLimits.forHeap(heapBytes).maxConnections();
+        maxFetchedBytes = heapBytes / FETCHED_HEAP_SHARE;
     }
 
     /**
@@ -77,7 +82,7 @@ public final class UserLinks {
         if (open.size() >= 2 * maxPerPrincipal
                 || countByPrincipal.getOrDefault(user.getPrincipalName(), 0) >= maxPerPrincipal)
             throw RestError.unavailable("This node has too many connections to brokers for HTTP clients.");
-        UserLink link = new UserLink(loop, dialer, user, broker, this::onClosed);
+        UserLink link = new UserLink(loop, dialer, user, broker, maxFetchedBytes, this::onClosed);
         open.add(link);
         countByPrincipal.merge(user.getPrincipalName(), 1, Integer::sum);
         metrics.setLinks(open.size());
@@ -105,17 +110,17 @@ public final class UserLinks {
         PooledLink pooled = choose(new LinkTarget(user, broker), waits);
         pooled.isWaiting = waits;
         pooled.idleTimer.cancel();
-        return pooled.link.send(version, request, responseType).thenApply(response -> {
-            onResponse(pooled, quota, throttleMs(response));
-            return response;
-        });
+        return pooled.link.send(version, request, responseType)
+                .whenComplete((response, _) -> onResponse(pooled, quota,
+                        response == null ? 0 : throttleMs(response)));
     }
 
     private PooledLink choose(LinkTarget target, boolean waits) {
         List<PooledLink> shared = pools.getOrDefault(target, List.of()).stream()
                 .filter(each -> !each.isWaiting).toList();
         Optional<PooledLink> best = shared.stream().min(Comparator.comparingInt(each -> each.link.load()));
-        if (best.isPresent() && (best.get().link.load() == 0 || (!waits && shared.size() >= MAX_SHARED_LINKS)))
+        if (best.isPresent()
+                && (best.get().link.load() == 0 || (!waits && shared.size() >= MAX_SHARED_LINKS)))
             return best.get();
         PooledLink added = new PooledLink(open(target.user(), target.broker()));
         pools.computeIfAbsent(target, _ -> new ArrayList<>()).add(added);

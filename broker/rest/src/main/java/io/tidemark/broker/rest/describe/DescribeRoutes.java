@@ -1,28 +1,32 @@
 package io.tidemark.broker.rest.describe;
 
-import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import io.tidemark.broker.rest.client.Gateway;
-import io.tidemark.broker.http.HttpReply;
-import java.io.IOException;
-import java.io.InputStream;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.rest.call.JsonReplies;
-import java.util.List;
-import java.util.Map;
-import org.apache.kafka.common.message.MetadataResponseData;
-import java.util.Objects;
 import io.tidemark.broker.rest.call.RestCall;
+import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.client.TopicRoute;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 
 /** Describes the cluster and its topics. Safe on any thread. */
 public record DescribeRoutes(Gateway gateway, String clusterId) {
     public static CompletableFuture<HttpReply> openApi() {
-        try (InputStream file = Objects.requireNonNull(DescribeRoutes.class.getResourceAsStream("openapi.json"))) {
+        try (InputStream file = Objects
+                .requireNonNull(DescribeRoutes.class.getResourceAsStream("openapi.json"))) {
             return completedFuture(new HttpReply(JsonReplies.OK, Map.of("Content-Type", JsonReplies.JSON),
                     ByteBuffer.wrap(file.readAllBytes())));
         } catch (IOException e) {
@@ -48,7 +52,7 @@ public record DescribeRoutes(Gateway gateway, String clusterId) {
         return reply(gateway.metadata(call.user(), List.of()), cluster -> json -> {
             json.writeStartObject();
             json.writeArrayFieldStart("brokers");
-            for (MetadataResponseData.MetadataResponseBroker each : cluster.brokers())
+            for (MetadataResponseBroker each : cluster.brokers())
                 json.writeNumber(each.nodeId());
             json.writeEndArray();
             json.writeEndObject();
@@ -58,7 +62,7 @@ public record DescribeRoutes(Gateway gateway, String clusterId) {
     public CompletableFuture<HttpReply> topics(RestCall call) {
         return reply(gateway.metadata(call.user(), null), cluster -> json -> {
             json.writeStartArray();
-            for (MetadataResponseData.MetadataResponseTopic each : cluster.topics()) {
+            for (MetadataResponseTopic each : cluster.topics()) {
                 if (!each.isInternal())
                     json.writeString(each.name());
             }
@@ -95,13 +99,13 @@ public record DescribeRoutes(Gateway gateway, String clusterId) {
 
     private static void writePartitions(JsonGenerator json, TopicRoute topic) throws IOException {
         json.writeStartArray();
-        for (MetadataResponseData.MetadataResponsePartition each : topic.partitions())
+        for (MetadataResponsePartition each : topic.partitions())
             writePartition(json, each);
         json.writeEndArray();
     }
 
     private static void writePartition(JsonGenerator json,
-            MetadataResponseData.MetadataResponsePartition partition) throws IOException {
+            MetadataResponsePartition partition) throws IOException {
         json.writeStartObject();
         json.writeNumberField("partition", partition.partitionIndex());
         json.writeNumberField("leader", partition.leaderId());

@@ -1,21 +1,25 @@
 package io.tidemark.broker.rest.queue;
 
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.broker.share.api.DetachedFetch;
-import org.apache.kafka.common.protocol.Errors;
-import java.util.function.Function;
-import io.tidemark.broker.rest.client.Gateway;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.tidemark.broker.rest.call.RestError;
-import org.apache.kafka.common.message.ShareFetchRequestData;
-import org.apache.kafka.common.message.ShareFetchResponseData;
-import org.apache.kafka.common.requests.ShareRequestMetadata;
-import io.tidemark.broker.rest.client.UserLink;
-import org.apache.kafka.common.Uuid;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.rest.client.UserLink;
+import io.tidemark.broker.share.api.DetachedFetch;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ShareRequestMetadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The share session of a {@link QueueReceiver} with one leader, on a link of its own. It has one {@link DetachedFetch} in
@@ -36,6 +40,9 @@ final class LeaderSession {
     private static final int PAUSE_MS = 250;
     /** A leader finds nothing while it loads the group's state, so for this long a new session may have missed records. */
     static final int LOAD_MS = 1_000;
+
+    /** Nor does it find the records that it must first read from a disk, or decode for their keys. */
+    private static final int READ_MS = 50;
 
     private enum SessionState {
         READY, TAKING, WATCHING, PAUSED
@@ -90,7 +97,8 @@ final class LeaderSession {
                 return completedFuture(null);
             }
             long lockId = receiver.randomLong();
-            return send(DetachedFetch.take(lockId, call.options().maxRecords(), call.options().maxBytes(), WATCH_MS))
+            return send(DetachedFetch.take(lockId, call.options().maxRecords(), call.options().maxBytes(),
+                    WATCH_MS))
                     .handle((response, failure) -> response == null
                             ? onFailure(call, RestError.of(Objects.requireNonNull(failure)))
                             : onTaken(call, lockId, response))
@@ -114,9 +122,9 @@ final class LeaderSession {
 
     /** Opens a link, on which a request then begins a new session. */
     private UserLink connect(ShareFetchRequestData first) {
-        ShareFetchRequestData.FetchTopic topic = new ShareFetchRequestData.FetchTopic().setTopicId(led.topicId());
+        FetchTopic topic = new FetchTopic().setTopicId(led.topicId());
         led.indexes().forEach(
-                each -> topic.partitions().add(new ShareFetchRequestData.FetchPartition().setPartitionIndex(each)));
+                each -> topic.partitions().add(new FetchPartition().setPartitionIndex(each)));
         first.topics().add(topic);
         memberId = receiver.newMemberId();
         epoch = ShareRequestMetadata.INITIAL_EPOCH;
@@ -125,12 +133,14 @@ final class LeaderSession {
         return link;
     }
 
-    private CompletableFuture<Void> onTaken(PendingReceive call, long lockId, ShareFetchResponseData response) {
-        List<ShareFetchResponseData.PartitionData> all = response.responses().stream()
+    private CompletableFuture<Void> onTaken(PendingReceive call, long lockId,
+            ShareFetchResponseData response) {
+        List<PartitionData> all = response.responses().stream()
                 .flatMap(each -> each.partitions().stream()).toList();
-        List<ShareFetchResponseData.PartitionData> locked = all.stream()
+        List<PartitionData> locked = all.stream()
                 .filter(each -> !each.acquiredRecords().isEmpty()).toList();
-        problem = all.stream().filter(each -> each.errorCode() != Errors.NONE.code()).map(this::onPartitionError)
+        problem = all.stream().filter(each -> each.errorCode() != Errors.NONE.code())
+                .map(this::onPartitionError)
                 .toList().stream().findFirst().orElse(null);
         if (response.throttleTimeMs() > 0)
             problem = RestError.throttled(response.throttleTimeMs());
@@ -150,7 +160,7 @@ final class LeaderSession {
                 new TakenBatches(led.topicId(), lockId, response.acquisitionLockTimeoutMs(), locked));
     }
 
-    private RestError onPartitionError(ShareFetchResponseData.PartitionData partition) {
+    private RestError onPartitionError(PartitionData partition) {
         Errors error = Errors.forCode(partition.errorCode());
         if (error != Errors.UNKNOWN_SERVER_ERROR)
             return RestError.of(error, partition.errorMessage());
@@ -187,6 +197,7 @@ final class LeaderSession {
 
     /** A watch that fails is not reported: the next take begins a new session, and has the error if it persists. */
     private void watch() {
+        loadedMs = Math.max(loadedMs, gateway.nowMs() + READ_MS);
         send(DetachedFetch.watch()).whenCompleteAsync((_, failure) -> {
             if (failure != null)
                 disconnect();

@@ -1,10 +1,10 @@
 package io.tidemark.broker.rest.queue;
 
+import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.rest.read.ReadOptions;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import io.tidemark.broker.http.HttpReply;
-import java.util.Optional;
-import io.tidemark.broker.rest.read.ReadOptions;
 
 /**
  * A call that waits for records.

@@ -1,15 +1,15 @@
 package io.tidemark.broker.rest.queue;
 
-import io.tidemark.broker.rest.read.FieldFormat;
-import java.io.IOException;
 import io.tidemark.broker.rest.call.JsonBody;
-import java.util.List;
+import io.tidemark.broker.rest.read.FieldFormat;
 import io.tidemark.broker.rest.read.ReadOptions;
+import java.io.IOException;
+import java.util.List;
 
 /** Reads the bodies of the routes for queues. */
 final class QueueBodies {
     /** So many fit into one request to a leader. */
-    static final int MAX_RECEIPTS = 1_000;
+    private static final int MAX_RECEIPTS = 1_000;
 
     record ReceiveRequest(String topic, ReadOptions options) {}
 
@@ -34,7 +34,8 @@ final class QueueBodies {
                 case "timeout" -> timeoutMs = json.number(0, ReadOptions.MAX_TIMEOUT_MS);
                 case "key_format" -> keys = FieldFormat.parse("key_format", json.text());
                 case "format" -> values = FieldFormat.parse("format", json.text());
-                default -> throw json.unknownField("topic, max_records, max_bytes, timeout, format and key_format");
+                default ->
+                    throw json.unknownField("topic, max_records, max_bytes, timeout, format and key_format");
             }
         }
         if (topic == null)

@@ -1,19 +1,19 @@
 package io.tidemark.broker.rest.queue;
 
-import io.tidemark.common.port.Shard;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.Delegation;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import io.tidemark.common.status.Delegation;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
-import io.tidemark.broker.rest.client.Gateway;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.broker.rest.call.RestError;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node as a member of a share group, for all of its receivers of one topic. So the group exists, does not count as
@@ -26,9 +26,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The callbacks handle failures.
 final class QueueMember {
-    static final int IDLE_MS = 60_000;
+    private static final int IDLE_MS = 60_000;
     /** The first member of a cluster waits until two internal topics are created. */
-    static final int JOIN_TIMEOUT_MS = 20_000;
+    private static final int JOIN_TIMEOUT_MS = 20_000;
     private static final int MIN_PAUSE_MS = 20;
     private static final int MAX_JOIN_PAUSE_MS = 250;
     private static final int MAX_PAUSE_MS = 5_000;
@@ -97,7 +97,8 @@ final class QueueMember {
         if (isEnded)
             return;
         if (gateway.nowMs() >= endMs) {
-            leave(RestError.unavailable("The group's coordinator has not prepared the topic yet; try again."));
+            leave(RestError
+                    .unavailable("The group's coordinator has not prepared the topic yet; try again."));
             return;
         }
         boolean subscribes = needsState;
@@ -129,7 +130,8 @@ final class QueueMember {
         epoch = response.memberEpoch();
         if (!hasSubscribed) {
             pauseMs = MIN_PAUSE_MS;
-            rest = gateway.loop().schedule(Math.min(response.heartbeatIntervalMs(), MAX_PAUSE_MS), this::heartbeat);
+            rest = gateway.loop().schedule(Math.min(response.heartbeatIntervalMs(), MAX_PAUSE_MS),
+                    this::heartbeat);
         } else if (response.assignment() == null || response.assignment().topicPartitions().isEmpty()) {
             retry();
         } else {

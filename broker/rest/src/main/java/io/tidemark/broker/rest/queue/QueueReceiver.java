@@ -1,26 +1,27 @@
 package io.tidemark.broker.rest.queue;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.status.Delegation;
-import java.util.Deque;
-import io.tidemark.broker.rest.client.Gateway;
-import java.util.stream.IntStream;
-import java.util.LinkedHashSet;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.tidemark.common.port.Randomness;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.tidemark.broker.rest.call.RestError;
-import java.util.Set;
-import io.tidemark.common.port.Shard;
+import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.client.TopicRoute;
+import io.tidemark.common.port.Randomness;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.Delegation;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the calls by which one user receives from one topic for one group, in the order of their arrival. A call is given to
@@ -30,8 +31,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 final class QueueReceiver {
     private static final int TICK_MS = 250;
     /** How long past its deadline a call waits for leaders that have not told yet whether they have records. */
-    static final int GRACE_MS = 2_000;
-    static final int IDLE_MS = 30_000;
+    private static final int GRACE_MS = 2_000;
+    private static final int IDLE_MS = 30_000;
 
     private final Gateway gateway;
     private final TopicQuery topic;
@@ -115,7 +116,8 @@ final class QueueReceiver {
         long dueMs = !sessions.isEmpty() && sessions.stream().allMatch(LeaderSession::isDrained) ? nowMs
                 : nowMs - GRACE_MS;
         List<PendingReceive> over = new ArrayList<>();
-        waiting.removeIf(each -> (each.deadlineMs() <= dueMs || each.interrupted().isDone()) && over.add(each));
+        waiting.removeIf(
+                each -> (each.deadlineMs() <= dueMs || each.interrupted().isDone()) && over.add(each));
         over.forEach(this::answerWithoutRecords);
     }
 

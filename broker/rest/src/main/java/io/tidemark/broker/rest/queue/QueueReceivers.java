@@ -1,18 +1,20 @@
 package io.tidemark.broker.rest.queue;
 
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.status.Delegation;
-import io.tidemark.broker.rest.client.Gateway;
-import java.util.HashMap;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.rest.client.TopicQuery;
+import io.tidemark.broker.rest.client.TopicRoute;
+import io.tidemark.common.port.Randomness;
+import io.tidemark.common.status.Delegation;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.tidemark.common.port.Randomness;
-import io.tidemark.broker.rest.call.RestError;
-import io.tidemark.broker.rest.client.TopicQuery;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** The members and the receivers of this node. Owned by the event loop. */
 final class QueueReceivers {
@@ -37,11 +39,17 @@ final class QueueReceivers {
     /** Returns the reply with the records that a call gets; empty if it gets none. Safe on any thread. */
     CompletableFuture<Optional<HttpReply>> receive(String group, TopicQuery topic, PendingReceive call) {
         return gateway.retrying(topic, CompletableFuture::completedFuture)
-                .thenCompose(route -> gateway.onLoop(() -> join(topic.user(), new TopicOfGroup(group, route.name())))
-                        .thenCompose(member -> {
-                            receiver(new ReceiverKey(group, topic), member).receive(call, member, route);
-                            return call.result();
-                        }));
+                .thenCompose(
+                        route -> gateway.onLoop(() -> receive(new ReceiverKey(group, topic), route, call)));
+    }
+
+    private CompletableFuture<Optional<HttpReply>> receive(ReceiverKey key, TopicRoute route,
+            PendingReceive call) {
+        return join(key.topic().user(), new TopicOfGroup(key.group(), route.name())).thenCompose(member -> {
+            gateway.loop().requireOwner(this);
+            receiver(key, member).receive(call, member, route);
+            return call.result();
+        });
     }
 
     /** Users share a member, but not the failure of one of them to join. Leaders check the rights of each. */
@@ -53,20 +61,23 @@ final class QueueReceivers {
                         new Uuid(randomness.nextLong(), randomness.nextLong()).toString(),
                         ended -> members.remove(key, ended)));
         return member.joined().exceptionallyCompose(
-                failure -> member.user().equals(user) || RestError.of(failure).isTemporary() ? failedFuture(failure)
+                failure -> member.user().equals(user) || RestError.of(failure).isTemporary()
+                        ? failedFuture(failure)
                         : join(user, key));
     }
 
     private QueueReceiver receiver(ReceiverKey key, QueueMember member) {
         if (!receivers.containsKey(key))
             requireRoom(key.topic().user(), receivers.values().stream().map(QueueReceiver::user).toList());
-        return receivers.computeIfAbsent(key, _ -> new QueueReceiver(gateway, key.topic(), key.group(), member,
-                randomness, () -> receivers.remove(key)));
+        return receivers.computeIfAbsent(key,
+                _ -> new QueueReceiver(gateway, key.topic(), key.group(), member,
+                        randomness, () -> receivers.remove(key)));
     }
 
     private static void requireRoom(Delegation user, List<Delegation> present) {
         if (present.size() >= MAX_IN_ALL || present.stream()
-                .filter(each -> each.getPrincipalName().equals(user.getPrincipalName())).count() >= MAX_PER_PRINCIPAL)
+                .filter(each -> each.getPrincipalName().equals(user.getPrincipalName()))
+                .count() >= MAX_PER_PRINCIPAL)
             throw RestError.unavailable("This node serves too many combinations of group, topic and client: "
                     + MAX_PER_PRINCIPAL + " for a user, and " + MAX_IN_ALL + " in all.");
     }

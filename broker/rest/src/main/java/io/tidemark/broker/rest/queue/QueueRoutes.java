@@ -1,22 +1,23 @@
 package io.tidemark.broker.rest.queue;
 
-import io.tidemark.broker.share.partition.AcknowledgeType;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.broker.rest.read.FetchedRecord;
-import io.tidemark.broker.rest.client.Gateway;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.rest.call.JsonReplies;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import io.tidemark.common.port.Randomness;
-import io.tidemark.broker.rest.read.RecordRenderer;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
-import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import io.tidemark.broker.rest.read.FetchedRecord;
+import io.tidemark.broker.rest.read.RecordRenderer;
+import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.common.port.Randomness;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The routes of queues. Called on the workers. */
 public final class QueueRoutes {
@@ -26,7 +27,7 @@ public final class QueueRoutes {
     private final SchemaAccess schemas;
     private final QueueReceivers receivers;
 
-    /** @param randomness makes the ids of locks; used on the event loop */
+    /** The randomness makes the ids of locks, on the event loop. */
     public QueueRoutes(Gateway gateway, SchemaAccess schemas, Randomness randomness) {
         this.gateway = gateway;
         this.schemas = schemas;
@@ -40,12 +41,14 @@ public final class QueueRoutes {
                 gateway.nowMs() + request.options().timeoutMs(), taken -> deliver(call, request, taken),
                 call.http().interrupted(), new CompletableFuture<>());
         return receivers.receive(group, TopicQuery.byName(call.user(), request.topic()), pending)
-                .thenApply(reply -> reply.orElseGet(() -> JsonReplies.ok(json -> json.writeRaw("{\"records\":[]}"))));
+                .thenApply(reply -> reply
+                        .orElseGet(() -> JsonReplies.ok(json -> json.writeRaw("{\"records\":[]}"))));
     }
 
     private static String group(RestCall call) {
         if (call.variable("group").length() > MAX_GROUP_CHARS)
-            throw RestError.malformed("The name of a group may have at most " + MAX_GROUP_CHARS + " characters.");
+            throw RestError
+                    .malformed("The name of a group may have at most " + MAX_GROUP_CHARS + " characters.");
         return call.variable("group");
     }
 
@@ -60,20 +63,21 @@ public final class QueueRoutes {
             return completedFuture(Optional.empty());
         gateway.metrics().count(RestMetrics.RecordEvent.RECEIVED, records.size());
         RecordRenderer renderer = request.options().renderer(request.topic());
-        return renderer.prepare(schemas, call, records).thenApplyAsync(_ -> Optional.of(JsonReplies.ok(json -> {
-            json.writeStartObject();
-            json.writeArrayFieldStart("records");
-            for (FetchedRecord each : records) {
-                json.writeStartObject();
-                json.writeStringField("receipt", taken.receipt(each).encode(group(call)));
-                json.writeNumberField("delivery_count", taken.deliveryCount(each));
-                renderer.writeFields(json, each);
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeNumberField("lock_ms", taken.lockMs());
-            json.writeEndObject();
-        })), gateway.workers());
+        return renderer.prepare(schemas, call, records)
+                .thenApplyAsync(_ -> Optional.of(JsonReplies.ok(json -> {
+                    json.writeStartObject();
+                    json.writeArrayFieldStart("records");
+                    for (FetchedRecord each : records) {
+                        json.writeStartObject();
+                        json.writeStringField("receipt", taken.receipt(each).encode(group(call)));
+                        json.writeNumberField("delivery_count", taken.deliveryCount(each));
+                        renderer.writeFields(json, each);
+                        json.writeEndObject();
+                    }
+                    json.writeEndArray();
+                    json.writeNumberField("lock_ms", taken.lockMs());
+                    json.writeEndObject();
+                })), gateway.workers());
     }
 
     private Settlement settlement(RestCall call, AcknowledgeType type) {
@@ -83,7 +87,8 @@ public final class QueueRoutes {
     public CompletableFuture<HttpReply> settle(RestCall call, AcknowledgeType type) {
         List<Receipt> receipts = QueueBodies.receipts(call.jsonBody(), group(call));
         Settlement settlement = settlement(call, type);
-        return settlement.run(receipts).thenApplyAsync(_ -> reply(settlement, receipts, type), gateway.workers());
+        return settlement.run(receipts).thenApplyAsync(_ -> reply(settlement, receipts, type),
+                gateway.workers());
     }
 
     private HttpReply reply(Settlement settlement, List<Receipt> receipts, AcknowledgeType type) {

@@ -1,10 +1,10 @@
 package io.tidemark.broker.rest.queue;
 
-import java.util.Base64;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
-import java.util.Optional;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -37,8 +37,10 @@ record Receipt(Uuid topicId, int partition, long offset, long lockId) {
             if (in.remaining() != BYTES || in.get() != VERSION)
                 return Optional.empty();
             return Optional
-                    .of(new Receipt(new Uuid(in.getLong(), in.getLong()), in.getInt(), in.getLong(), in.getLong()))
-                    .filter(each -> each.partition >= 0 && each.offset >= 0 && !each.topicId.equals(Uuid.ZERO_UUID)
+                    .of(new Receipt(new Uuid(in.getLong(), in.getLong()), in.getInt(), in.getLong(),
+                            in.getLong()))
+                    .filter(each -> each.partition >= 0 && each.offset >= 0
+                            && !each.topicId.equals(Uuid.ZERO_UUID)
                             && each.encode(group).equals(text));
         } catch (IllegalArgumentException _) {
             return Optional.empty();

@@ -1,24 +1,26 @@
 package io.tidemark.broker.rest.queue;
 
 import io.tidemark.broker.rest.read.BatchDecoder;
-import java.util.stream.Collectors;
 import io.tidemark.broker.rest.read.FetchedRecord;
-import java.util.List;
-import java.util.stream.LongStream;
 import io.tidemark.replication.record.RecordBatch;
+import java.util.List;
 import java.util.Set;
-import org.apache.kafka.common.message.ShareFetchResponseData;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
+import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
 
 /** What a leader has locked for one call: batches, with the ranges of their records that belong to the lock. */
-record TakenBatches(Uuid topicId, long lockId, int lockMs, List<ShareFetchResponseData.PartitionData> partitions) {
+record TakenBatches(Uuid topicId, long lockId, int lockMs, List<PartitionData> partitions) {
     /** Returns the locked records. Too slow for the event loop. */
     List<FetchedRecord> decode() {
         BatchDecoder decoder = new BatchDecoder();
-        for (ShareFetchResponseData.PartitionData partition : partitions) {
+        for (PartitionData partition : partitions) {
             for (RecordBatch batch : BatchDecoder.batches(partition.records())) {
                 if (!batch.isControl())
-                    decoder.decode(partition.partitionIndex(), batch, offset -> deliveryCount(partition, offset) > 0,
+                    decoder.decode(partition.partitionIndex(), batch,
+                            offset -> deliveryCount(partition, offset) > 0,
                             Integer.MAX_VALUE, Long.MAX_VALUE);
             }
         }
@@ -31,8 +33,8 @@ record TakenBatches(Uuid topicId, long lockId, int lockMs, List<ShareFetchRespon
     }
 
     /** Returns 0 for a record that is not locked. */
-    private static int deliveryCount(ShareFetchResponseData.PartitionData partition, long offset) {
-        for (ShareFetchResponseData.AcquiredRecords range : partition.acquiredRecords()) {
+    private static int deliveryCount(PartitionData partition, long offset) {
+        for (AcquiredRecords range : partition.acquiredRecords()) {
             if (offset <= range.lastOffset())
                 return offset < range.firstOffset() ? 0 : range.deliveryCount();
         }
@@ -48,7 +50,8 @@ record TakenBatches(Uuid topicId, long lockId, int lockMs, List<ShareFetchRespon
         Set<Receipt> found = records.stream().map(this::receipt).collect(Collectors.toSet());
         return partitions.stream()
                 .flatMap(partition -> partition.acquiredRecords().stream()
-                        .flatMapToLong(range -> LongStream.rangeClosed(range.firstOffset(), range.lastOffset()))
+                        .flatMapToLong(
+                                range -> LongStream.rangeClosed(range.firstOffset(), range.lastOffset()))
                         .mapToObj(offset -> new Receipt(topicId, partition.partitionIndex(), offset, lockId)))
                 .filter(each -> !found.contains(each)).toList();
     }

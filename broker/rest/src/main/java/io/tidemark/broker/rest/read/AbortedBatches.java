@@ -1,22 +1,22 @@
 package io.tidemark.broker.rest.read;
 
+import io.tidemark.replication.record.RecordBatch;
 import java.util.Comparator;
-import org.apache.kafka.common.message.FetchResponseData;
 import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import io.tidemark.replication.record.RecordBatch;
 import java.util.Set;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.jspecify.annotations.Nullable;
 
 /** Tells which batches of a fetch response belong to aborted transactions. Owned by one thread. */
 final class AbortedBatches {
-    private final Queue<FetchResponseData.AbortedTransaction> upcoming = new PriorityQueue<>(
-            Comparator.comparingLong(FetchResponseData.AbortedTransaction::firstOffset));
+    private final Queue<AbortedTransaction> upcoming = new PriorityQueue<>(
+            Comparator.comparingLong(AbortedTransaction::firstOffset));
     private final Set<Long> abortedProducers = new HashSet<>();
 
-    AbortedBatches(@Nullable List<FetchResponseData.AbortedTransaction> transactions) {
+    AbortedBatches(@Nullable List<AbortedTransaction> transactions) {
         if (transactions != null)
             upcoming.addAll(transactions);
     }
@@ -28,6 +28,7 @@ final class AbortedBatches {
         // The next marker of a producer whose transaction was aborted is the one that aborts it.
         if (batch.isControl())
             abortedProducers.remove(batch.producerId());
-        return !batch.isControl() && !(batch.isTransactional() && abortedProducers.contains(batch.producerId()));
+        return !batch.isControl()
+                && !(batch.isTransactional() && abortedProducers.contains(batch.producerId()));
     }
 }

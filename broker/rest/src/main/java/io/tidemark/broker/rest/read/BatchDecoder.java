@@ -1,28 +1,28 @@
 package io.tidemark.broker.rest.read;
 
-import java.util.ArrayList;
-import org.apache.kafka.common.record.internal.BaseRecords;
-import java.nio.ByteBuffer;
-import org.apache.kafka.common.header.Header;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
-import org.apache.kafka.common.KafkaException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongPredicate;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.tidemark.replication.record.RecordBatch;
-import org.apache.kafka.common.header.internals.RecordHeader;
-import io.tidemark.replication.record.RecordInput;
-import io.tidemark.broker.rest.call.RestError;
-import java.nio.charset.StandardCharsets;
 
 /** Decodes the records of one reply from fetched batches, and bounds their size. Owned by one thread. */
 public final class BatchDecoder {
     /** The most that the records of a reply take once they are decompressed. Those beyond it are omitted. */
     public static final int MAX_DECODED_BYTES = 4 << 20;
     /** What a header counts beside its content, since it becomes several objects. */
-    private static final int BYTES_PER_HEADER = 64;
+    private static final long BYTES_PER_HEADER = 64;
 
     private final List<FetchedRecord> records = new ArrayList<>();
     private long bytes;
@@ -50,7 +50,8 @@ public final class BatchDecoder {
      *
      * @return the offset at which it has stopped; the batch's next offset if it has read all
      */
-    public long decode(int partition, RecordBatch batch, LongPredicate isWanted, int maxRecords, long maxBytes) {
+    public long decode(int partition, RecordBatch batch, LongPredicate isWanted, int maxRecords,
+            long maxBytes) {
         if (!batch.isIntact())
             throw damaged(batch, "its checksum is wrong");
         try (RecordInput in = new RecordInput(batch)) {
@@ -58,7 +59,8 @@ public final class BatchDecoder {
                 in.next(Integer.MAX_VALUE);
                 long offset = batch.baseOffset() + in.offsetDelta();
                 if (isWanted.test(offset)) {
-                    if (records.size() >= maxRecords || (!records.isEmpty() && bytes + in.remaining() > maxBytes))
+                    if (records.size() >= maxRecords
+                            || (!records.isEmpty() && bytes + in.remaining() > maxBytes))
                         return offset;
                     records.add(read(partition, offset, in));
                 }
@@ -71,7 +73,8 @@ public final class BatchDecoder {
     }
 
     private FetchedRecord read(int partition, long offset, RecordInput in) throws IOException {
-        FetchedRecord omitted = new FetchedRecord(partition, offset, in.timestampMs(), null, null, List.of(), true);
+        FetchedRecord omitted = new FetchedRecord(partition, offset, in.timestampMs(), null, null, List.of(),
+                true);
         long total = bytes + in.remaining();
         if (total > MAX_DECODED_BYTES)
             return omitted;
@@ -97,6 +100,7 @@ public final class BatchDecoder {
     }
 
     private static RestError damaged(RecordBatch batch, String why) {
-        return new RestError(500, 500, "The batch at offset " + batch.baseOffset() + " cannot be read: " + why);
+        return new RestError(500, 500,
+                "The batch at offset " + batch.baseOffset() + " cannot be read: " + why);
     }
 }

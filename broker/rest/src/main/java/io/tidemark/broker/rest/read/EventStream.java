@@ -1,17 +1,18 @@
 package io.tidemark.broker.rest.read;
 
-import java.nio.ByteBuffer;
-import io.tidemark.common.port.Clock;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.broker.http.HttpReply;
-import java.io.IOException;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.http.ReplyStream;
 import io.tidemark.broker.rest.call.JsonReplies;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.common.port.Clock;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
-import io.tidemark.broker.http.ReplyStream;
-import io.tidemark.broker.rest.call.RestError;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The records of a partition as server-sent events. The id of each event is the offset at which to continue, so any node can
@@ -67,7 +68,8 @@ final class EventStream implements ReplyStream {
     /** A page without records tells the position, or a client that began at the end would skip records when it resumes. */
     private static void writeEvents(JsonGenerator json, RecordPage page) throws IOException {
         if (page.records().isEmpty())
-            json.writeRaw("event: position\nid: %1$d\ndata: {\"next_offset\":%1$d}\n".formatted(page.nextOffset()));
+            json.writeRaw(
+                    "event: position\nid: %1$d\ndata: {\"next_offset\":%1$d}\n".formatted(page.nextOffset()));
         String separator = "";
         for (FetchedRecord each : page.records()) {
             json.writeRaw(separator + "id: " + (each.offset() + 1) + "\ndata: ");

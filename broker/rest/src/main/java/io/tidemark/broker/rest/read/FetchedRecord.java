@@ -1,7 +1,7 @@
 package io.tidemark.broker.rest.read;
 
-import org.apache.kafka.common.header.Header;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**

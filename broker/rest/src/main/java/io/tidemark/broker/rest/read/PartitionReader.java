@@ -1,18 +1,19 @@
 package io.tidemark.broker.rest.read;
 
-import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.FetchResponseData;
-import java.util.function.Function;
-import io.tidemark.broker.rest.client.Gateway;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.tidemark.broker.rest.call.JsonReplies;
-import java.util.Optional;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.rest.client.TopicRoute;
 import io.tidemark.broker.rest.schema.SchemaAccess;
 import io.tidemark.common.port.Shard;
-import io.tidemark.broker.rest.client.TopicRoute;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 
 /** Reads a partition for one call, a page at a time. Owned by the event loop; workers decode and render. */
 @SuppressWarnings("FutureReturnValueIgnored") // The callbacks only complete other futures.
@@ -76,7 +77,7 @@ final class PartitionReader {
             Function<RecordPage, JsonReplies.JsonContent> layout) {
         boolean isAtEnd = endOffset >= 0 && offset >= endOffset;
         return (isAtEnd ? awaitRecords(route, deadlineMs)
-                : CompletableFuture.<Optional<FetchResponseData.PartitionData>>completedFuture(Optional.empty()))
+                : CompletableFuture.<Optional<PartitionData>>completedFuture(Optional.empty()))
                 .thenCompose(watched -> gateway.permits().run(route.leader(source.partition()),
                         () -> watched.map(CompletableFuture::completedFuture)
                                 .orElseGet(() -> source.fetch(route, offset, options.maxBytes(),
@@ -84,11 +85,12 @@ final class PartitionReader {
                                 .thenComposeAsync(data -> render(route, data, layout), gateway.workers())));
     }
 
-    private CompletableFuture<Optional<FetchResponseData.PartitionData>> awaitRecords(TopicRoute route,
+    private CompletableFuture<Optional<PartitionData>> awaitRecords(TopicRoute route,
             long deadlineMs) {
-        CompletableFuture<Optional<FetchResponseData.PartitionData>> woken = new CompletableFuture<>();
+        CompletableFuture<Optional<PartitionData>> woken = new CompletableFuture<>();
         endWait = () -> woken.complete(Optional.empty());
-        Shard.Timer timeout = gateway.loop().schedule(isInterrupted() ? 0 : deadlineMs - gateway.nowMs(), endWait);
+        Shard.Timer timeout = gateway.loop().schedule(isInterrupted() ? 0 : deadlineMs - gateway.nowMs(),
+                endWait);
         tails.await(source, route, offset).thenAccept(woken::complete);
         return woken.whenComplete((_, _) -> {
             timeout.cancel();
@@ -96,7 +98,7 @@ final class PartitionReader {
         });
     }
 
-    private CompletableFuture<RenderedPage> render(TopicRoute route, FetchResponseData.PartitionData data,
+    private CompletableFuture<RenderedPage> render(TopicRoute route, PartitionData data,
             Function<RecordPage, JsonReplies.JsonContent> layout) {
         RecordPage page = RecordPage.of(source, data, offset, options, options.renderer(route.name()));
         return page.renderer().prepare(schemas, call, page.records())

@@ -1,19 +1,26 @@
 package io.tidemark.broker.rest.read;
 
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchResponseData;
-import io.tidemark.broker.rest.client.Gateway;
-import org.apache.kafka.common.IsolationLevel;
-import java.util.List;
-import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.apache.kafka.common.message.ListOffsetsRequestData;
-import org.apache.kafka.common.message.ListOffsetsResponseData;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.client.TopicRoute;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /**
  * The requests of one user for one partition. Safe on any thread.
@@ -34,7 +41,7 @@ record PartitionRequests(Gateway gateway, TopicQuery topic, int partition, boole
                 .call(topic.user(), route.leader(partition), LIST_OFFSETS_VERSION, listing(route, position),
                         ListOffsetsResponseData.class)
                 .thenApply(response -> {
-                    ListOffsetsResponseData.ListOffsetsPartitionResponse found = response.topics().getFirst()
+                    ListOffsetsPartitionResponse found = response.topics().getFirst()
                             .partitions().getFirst();
                     RestError.check(found.errorCode(), null);
                     return found.offset();
@@ -44,8 +51,8 @@ record PartitionRequests(Gateway gateway, TopicQuery topic, int partition, boole
     private ListOffsetsRequestData listing(TopicRoute route, long position) {
         return new ListOffsetsRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
                 .setIsolationLevel(isolationLevel())
-                .setTopics(List.of(new ListOffsetsRequestData.ListOffsetsTopic().setName(route.name())
-                        .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()
+                .setTopics(List.of(new ListOffsetsTopic().setName(route.name())
+                        .setPartitions(List.of(new ListOffsetsPartition()
                                 .setPartitionIndex(partition).setTimestamp(position)))));
     }
 
@@ -54,22 +61,23 @@ record PartitionRequests(Gateway gateway, TopicQuery topic, int partition, boole
     }
 
     /** Fetches once, without a session. */
-    CompletableFuture<FetchResponseData.PartitionData> fetch(TopicRoute route, long offset, int maxBytes,
+    CompletableFuture<PartitionData> fetch(TopicRoute route, long offset, int maxBytes,
             int maxWaitMs) {
         FetchRequestData request = new FetchRequestData().setMinBytes(1).setMaxBytes(maxBytes)
                 .setMaxWaitMs(maxWaitMs).setIsolationLevel(isolationLevel())
-                .setTopics(List.of(new FetchRequestData.FetchTopic().setTopicId(route.id())
-                        .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartition(partition)
+                .setTopics(List.of(new FetchTopic().setTopicId(route.id())
+                        .setPartitions(List.of(new FetchPartition().setPartition(partition)
                                 .setFetchOffset(offset).setPartitionMaxBytes(maxBytes)))));
-        return gateway.call(topic.user(), route.leader(partition), FETCH_VERSION, request, FetchResponseData.class)
+        return gateway
+                .call(topic.user(), route.leader(partition), FETCH_VERSION, request, FetchResponseData.class)
                 .thenApply(response -> partitionOf(response, offset));
     }
 
-    private static FetchResponseData.PartitionData partitionOf(FetchResponseData response, long offset) {
+    private static PartitionData partitionOf(FetchResponseData response, long offset) {
         RestError.check(response.errorCode(), null);
         if (response.responses().isEmpty())
             throw RestError.throttled(response.throttleTimeMs());
-        FetchResponseData.PartitionData data = response.responses().getFirst().partitions().getFirst();
+        PartitionData data = response.responses().getFirst().partitions().getFirst();
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code())
             throw new RestError(416, 416, "The partition has no offset " + offset
                     + ": it was deleted, or is beyond the end. Begin with offset=earliest or offset=latest.");
@@ -78,7 +86,7 @@ record PartitionRequests(Gateway gateway, TopicQuery topic, int partition, boole
     }
 
     /** Returns the offset up to which the user can read. */
-    long endOffset(FetchResponseData.PartitionData data) {
+    long endOffset(PartitionData data) {
         return isCommitted ? data.lastStableOffset() : data.highWatermark();
     }
 }

@@ -1,13 +1,13 @@
 package io.tidemark.broker.rest.read;
 
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
-import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
+import io.tidemark.broker.rest.schema.SchemaAccess;
+import java.util.concurrent.CompletableFuture;
 
 /** The routes that read a partition. Called on the workers. */
 public final class ReadRoutes {
@@ -22,7 +22,8 @@ public final class ReadRoutes {
 
     public CompletableFuture<HttpReply> offsets(RestCall call) {
         PartitionRequests source = source(call, false);
-        return source.resolve(PartitionRequests.EARLIEST).thenCombine(source.resolve(PartitionRequests.LATEST),
+        return source.resolve(PartitionRequests.EARLIEST).thenCombine(
+                source.resolve(PartitionRequests.LATEST),
                 (first, end) -> JsonReplies.ok(json -> {
                     json.writeStartObject();
                     json.writeNumberField("beginning_offset", first);

@@ -1,10 +1,10 @@
 package io.tidemark.broker.rest.read;
 
-import org.apache.kafka.common.message.FetchResponseData;
-import java.io.IOException;
 import com.fasterxml.jackson.core.JsonGenerator;
-import java.util.List;
 import io.tidemark.replication.record.RecordBatch;
+import java.io.IOException;
+import java.util.List;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 
 /**
  * The records of one fetch, ready to be rendered.
@@ -13,7 +13,7 @@ import io.tidemark.replication.record.RecordBatch;
  * @param endOffset up to which the reader could read at the time
  */
 record RecordPage(List<FetchedRecord> records, long nextOffset, long endOffset, RecordRenderer renderer) {
-    static RecordPage of(PartitionRequests source, FetchResponseData.PartitionData data, long offset,
+    static RecordPage of(PartitionRequests source, PartitionData data, long offset,
             ReadOptions options, RecordRenderer renderer) {
         BatchDecoder decoder = new BatchDecoder();
         AbortedBatches aborted = new AbortedBatches(data.abortedTransactions());

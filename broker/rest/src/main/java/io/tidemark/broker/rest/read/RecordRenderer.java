@@ -1,26 +1,26 @@
 package io.tidemark.broker.rest.read;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.HashMap;
-import org.apache.kafka.common.header.Header;
-import java.io.IOException;
-import java.time.Instant;
-import io.tidemark.common.schema.InvalidPayloadException;
-import io.tidemark.broker.rest.call.JsonBody;
 import com.fasterxml.jackson.core.JsonGenerator;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import io.tidemark.broker.rest.call.JsonBody;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.schema.SchemaAccess;
-import io.tidemark.common.schema.SchemaIdFormat;
 import io.tidemark.broker.rest.schema.SchemaQuery;
-import java.nio.charset.StandardCharsets;
-import io.tidemark.common.text.TextEncoding;
 import io.tidemark.broker.rest.schema.UsableSchema;
+import io.tidemark.common.schema.InvalidPayloadException;
+import io.tidemark.common.schema.SchemaIdFormat;
+import io.tidemark.common.text.TextEncoding;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the records of one reply as JSON, each on one line. No record is skipped or blocks its reader: what cannot be shown
@@ -56,7 +56,8 @@ public final class RecordRenderer {
 
     private Optional<SchemaPayload> payload(FetchedRecord record, RenderedPart part) {
         return Optional.ofNullable(part.data().apply(record)).flatMap(
-                data -> SchemaPayload.of(data, record.headers(), part.schemaHeader(), topic + "-" + part.name()));
+                data -> SchemaPayload.of(data, record.headers(), part.schemaHeader(),
+                        topic + "-" + part.name()));
     }
 
     /** Writes the fields of a record, into an object that the caller has begun. */
@@ -98,7 +99,8 @@ public final class RecordRenderer {
         json.writeEndObject();
     }
 
-    private static void writeBinary(JsonGenerator json, byte[] data, @Nullable String why) throws IOException {
+    private static void writeBinary(JsonGenerator json, byte[] data, @Nullable String why)
+            throws IOException {
         json.writeStringField("type", "BINARY");
         json.writeBinaryField("data", data);
         if (why != null)

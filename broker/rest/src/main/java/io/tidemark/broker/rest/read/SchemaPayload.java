@@ -1,12 +1,12 @@
 package io.tidemark.broker.rest.read;
 
+import io.tidemark.broker.rest.schema.SchemaQuery;
+import io.tidemark.common.schema.SchemaIdFormat;
 import java.nio.ByteBuffer;
-import org.apache.kafka.common.header.Header;
 import java.util.List;
 import java.util.Optional;
-import io.tidemark.common.schema.SchemaIdFormat;
-import io.tidemark.broker.rest.schema.SchemaQuery;
 import java.util.UUID;
+import org.apache.kafka.common.header.Header;
 
 /** A key or a value that names its schema in one of the ways of {@link SchemaIdFormat}. */
 record SchemaPayload(SchemaQuery schema, ByteBuffer payload) {
@@ -16,8 +16,9 @@ record SchemaPayload(SchemaQuery schema, ByteBuffer payload) {
                 .map(Header::value).orElse(new byte[0]);
         if (tag.length >= SchemaIdFormat.GUID_PREFIX_BYTES && tag[0] == SchemaIdFormat.GUID_MAGIC) {
             ByteBuffer joined = ByteBuffer.allocate(tag.length + data.length).put(tag).put(data).position(1);
-            return Optional.of(new SchemaPayload(SchemaQuery.byGuid(new UUID(joined.getLong(), joined.getLong())),
-                    joined.slice()));
+            return Optional
+                    .of(new SchemaPayload(SchemaQuery.byGuid(new UUID(joined.getLong(), joined.getLong())),
+                            joined.slice()));
         }
         if (data.length < SchemaIdFormat.ID_PREFIX_BYTES || data[0] != SchemaIdFormat.ID_MAGIC)
             return Optional.empty();

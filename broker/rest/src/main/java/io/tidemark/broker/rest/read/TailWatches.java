@@ -1,14 +1,14 @@
 package io.tidemark.broker.rest.read;
 
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.status.Delegation;
-import org.apache.kafka.common.message.FetchResponseData;
 import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.rest.client.TopicRoute;
+import io.tidemark.common.status.Delegation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import io.tidemark.broker.rest.client.TopicRoute;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 
 /**
  * Lets all readers at the end of a partition wait by one fetch. With a fetch for each, one large batch would arrive a
@@ -20,14 +20,15 @@ final class TailWatches {
 
     private record TailPosition(Uuid topicId, int partition, long offset, boolean isCommitted) {}
 
-    private record TailWatch(Delegation user, CompletableFuture<Optional<FetchResponseData.PartitionData>> fetched) {}
+    private record TailWatch(Delegation user, CompletableFuture<Optional<PartitionData>> fetched) {}
 
     private final Map<TailPosition, TailWatch> watches = new HashMap<>();
 
     /** Completes on the event loop when there may be records at an offset, or after some seconds. It does not fail. */
-    CompletableFuture<Optional<FetchResponseData.PartitionData>> await(PartitionRequests reader, TopicRoute route,
+    CompletableFuture<Optional<PartitionData>> await(PartitionRequests reader, TopicRoute route,
             long offset) {
-        TailPosition position = new TailPosition(route.id(), reader.partition(), offset, reader.isCommitted());
+        TailPosition position = new TailPosition(route.id(), reader.partition(), offset,
+                reader.isCommitted());
         TailWatch watch = watches.get(position);
         if (watch == null) {
             Gateway gateway = reader.gateway();

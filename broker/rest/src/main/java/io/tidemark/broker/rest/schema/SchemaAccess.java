@@ -1,31 +1,32 @@
 package io.tidemark.broker.rest.schema;
 
-import java.util.function.BiConsumer;
-import java.util.Collection;
-import java.util.concurrent.CompletableFuture;
-import io.tidemark.common.status.Delegation;
-import io.tidemark.broker.rest.client.Gateway;
-import java.util.HashMap;
-import io.tidemark.broker.http.HttpReply;
-import java.io.IOException;
-import io.tidemark.common.schema.InvalidSchemaException;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.broker.rest.call.JsonReplies;
-import java.util.Map;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Objects;
-import java.util.Optional;
-import io.tidemark.broker.rest.client.RecentResults;
+import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.broker.registry.state.RegistryImage;
+import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
-import java.util.concurrent.Semaphore;
-import java.util.UUID;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.rest.client.RecentResults;
+import io.tidemark.common.schema.InvalidSchemaException;
+import io.tidemark.common.status.Delegation;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
 import org.apache.kafka.common.utils.Utils;
-import io.tidemark.broker.registry.validation.ValueSchemas;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** Resolves the schemas that calls name. Safe on any thread. */
 public final class SchemaAccess {
@@ -109,7 +110,8 @@ public final class SchemaAccess {
                 .orElseGet(() -> registry.images().latest()
                         .handleAsync((image, _) -> Optional.ofNullable(image)
                                 .flatMap(latest -> parse(latest, guid, id))
-                                .orElseThrow(() -> RestError.unavailable("The schema registry is unavailable.")),
+                                .orElseThrow(
+                                        () -> RestError.unavailable("The schema registry is unavailable.")),
                                 gateway.workers()));
     }
 

@@ -1,12 +1,12 @@
 package io.tidemark.broker.rest.schema;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpCaller;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tidemark.broker.rest.call.JsonReplies;
+import io.tidemark.common.schema.SchemaType;
 import java.util.List;
 import java.util.Map;
-import io.tidemark.common.schema.SchemaType;
 import java.util.UUID;
 
 /**
@@ -25,7 +25,7 @@ public record SchemaQuery(List<String> path, String subject, int id, String body
         return new SchemaQuery(List.of("schemas", "guids", guid.toString()), "", 0, "");
     }
 
-    /** @param version a number, or {@code latest} */
+    /** Returns the call for a version, which is a number or {@code latest}. */
     public static SchemaQuery byVersion(String subject, String version) {
         return new SchemaQuery(List.of("subjects", subject, "versions", version), "", 0, "");
     }
@@ -39,6 +39,7 @@ public record SchemaQuery(List<String> path, String subject, int id, String body
     HttpCall toCall(HttpCaller caller) {
         return new HttpCall(caller, body.isEmpty() ? "GET" : "POST", path,
                 subject.isEmpty() ? Map.of() : Map.of("subject", List.of(subject)),
-                Map.of("content-type", JsonReplies.JSON, "confluent-accept-unknown-properties", "true"), body);
+                Map.of("content-type", JsonReplies.JSON, "confluent-accept-unknown-properties", "true"),
+                body);
     }
 }

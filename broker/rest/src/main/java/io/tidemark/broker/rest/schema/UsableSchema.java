@@ -1,13 +1,13 @@
 package io.tidemark.broker.rest.schema;
 
-import java.nio.ByteBuffer;
-import io.tidemark.common.schema.InvalidPayloadException;
-import io.tidemark.common.schema.json.JsonSchema;
-import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.common.schema.InvalidPayloadException;
+import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaIdFormat;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaType;
+import io.tidemark.common.schema.json.JsonSchema;
+import java.nio.ByteBuffer;
 
 /** A schema that a user may use. Its methods take too long for an event loop. */
 public record UsableSchema(int id, SchemaType type, ParsedSchema parsed) {
@@ -27,7 +27,7 @@ public record UsableSchema(int id, SchemaType type, ParsedSchema parsed) {
         }
     }
 
-    /** @throws InvalidPayloadException if the payload does not match */
+    /** Decodes a payload; throws {@link InvalidPayloadException} if it does not match. */
     public String toJson(ByteBuffer payload) {
         return type == SchemaType.JSON
                 ? JsonSchema.toJsonUnvalidated(payload, SchemaLimits.MAX_VALUE_CHARS_IN_NODE)

@@ -1,12 +1,12 @@
 package io.tidemark.broker.rest.write;
 
-import java.nio.ByteBuffer;
 import io.tidemark.broker.rest.call.JsonSlice;
+import io.tidemark.broker.rest.schema.SchemaQuery;
+import io.tidemark.broker.rest.schema.UsableSchema;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
-import io.tidemark.broker.rest.schema.SchemaQuery;
-import java.nio.charset.StandardCharsets;
-import io.tidemark.broker.rest.schema.UsableSchema;
 
 /** How the data of a key or a value becomes its bytes. */
 sealed interface FieldEncoding {

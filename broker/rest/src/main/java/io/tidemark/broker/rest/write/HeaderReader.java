@@ -1,16 +1,16 @@
 package io.tidemark.broker.rest.write;
 
-import java.util.Base64;
-import org.apache.kafka.common.header.Header;
-import java.io.IOException;
 import io.tidemark.broker.rest.call.JsonBody;
-import java.util.List;
-import org.apache.kafka.common.header.internals.RecordHeader;
 import io.tidemark.broker.rest.call.RestError;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 
 /** Reads the headers of a request's records, and bounds their number. Owned by one thread. */
 final class HeaderReader {
-    static final int MAX_PER_REQUEST = 50_000;
+    private static final int MAX_PER_REQUEST = 50_000;
 
     private int count;
 

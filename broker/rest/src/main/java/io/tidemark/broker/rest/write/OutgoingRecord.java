@@ -1,10 +1,10 @@
 package io.tidemark.broker.rest.write;
 
+import io.tidemark.broker.rest.call.RestError;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.header.Header;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.broker.rest.call.RestError;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /** A record on its way to the log. In the end it has either an offset or an error. Used by one thread at a time. */
 final class OutgoingRecord {

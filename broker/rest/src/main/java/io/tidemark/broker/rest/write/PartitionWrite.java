@@ -1,17 +1,18 @@
 package io.tidemark.broker.rest.write;
 
-import java.util.ArrayList;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.protocol.Errors;
+import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.jspecify.annotations.Nullable;
-import org.apache.kafka.common.message.ProduceResponseData;
-import io.tidemark.replication.record.RecordBatch;
-import io.tidemark.broker.rest.call.RestError;
-import org.apache.kafka.common.record.TimestampType;
 
 /**
  * The records of a request for one partition. They are sent a batch at a time, and none after one has failed, so what is
@@ -58,12 +59,13 @@ final class PartitionWrite {
         return batch.build();
     }
 
-    void onResponse(ProduceResponseData.PartitionProduceResponse response) {
+    void onResponse(PartitionProduceResponse response) {
         Errors error = Errors.forCode(response.errorCode());
         obstacle = null;
         if (error == Errors.NONE)
             written(response.baseOffset(), response.logAppendTimeMs());
-        else if ((error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE) && sent - done > 1)
+        else if ((error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE)
+                && sent - done > 1)
             maxBatchRecords = (sent - done) / 2;
         else if (response.recordErrors().isEmpty())
             onFailure(RestError.of(error, response.errorMessage()));
@@ -80,11 +82,11 @@ final class PartitionWrite {
         done = sent;
     }
 
-    private void refused(Errors error, List<ProduceResponseData.BatchIndexAndErrorMessage> culprits) {
+    private void refused(Errors error, List<BatchIndexAndErrorMessage> culprits) {
         int first = done;
         fail(RestError.of(error, culprits.getFirst().batchIndexErrorMessage())
                 .at("Another record for the same partition was refused"));
-        for (ProduceResponseData.BatchIndexAndErrorMessage each : culprits)
+        for (BatchIndexAndErrorMessage each : culprits)
             records.get(first + each.batchIndex()).error = RestError.of(error, each.batchIndexErrorMessage());
     }
 

@@ -1,18 +1,17 @@
 package io.tidemark.broker.rest.write;
 
-import java.nio.ByteBuffer;
-import org.apache.kafka.common.header.Header;
-import io.tidemark.broker.rest.call.JsonSlice;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.schema.SchemaAccess;
 import io.tidemark.broker.rest.schema.SchemaQuery;
-import java.util.Set;
 import io.tidemark.broker.rest.schema.UsableSchema;
+import io.tidemark.replication.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record as a request has it.
@@ -24,8 +23,6 @@ record SubmittedRecord(int partition, long timestampMs, @Nullable SubmittedField
         @Nullable SubmittedField value, List<Header> headers) {
     static final int ANY_PARTITION = -1;
     static final int MAX_PER_REQUEST = 10_000;
-
-    record SubmittedField(FieldEncoding encoding, JsonSlice data) {}
 
     /** Returns the schemas that some records need. */
     static Set<SchemaQuery> schemasOf(List<SubmittedRecord> records) {

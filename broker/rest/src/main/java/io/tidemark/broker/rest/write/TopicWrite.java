@@ -1,22 +1,25 @@
 package io.tidemark.broker.rest.write;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.rest.client.TopicQuery;
+import io.tidemark.broker.rest.client.TopicRoute;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import io.tidemark.broker.rest.client.Gateway;
 import java.util.HashMap;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
-import io.tidemark.broker.rest.call.RestError;
-import io.tidemark.broker.rest.client.TopicQuery;
-import io.tidemark.broker.rest.client.TopicRoute;
 import org.apache.kafka.common.utils.Utils;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * Writes the records of one request with acks=all, in rounds: each sends the next batch of every partition, in one request
@@ -70,11 +73,11 @@ final class TopicWrite {
     }
 
     private CompletableFuture<Void> send(TopicRoute route) {
-        Map<Integer, List<ProduceRequestData.PartitionProduceData>> byLeader = new HashMap<>();
+        Map<Integer, List<PartitionProduceData>> byLeader = new HashMap<>();
         pending.forEach((index, write) -> {
             try {
                 byLeader.computeIfAbsent(route.leader(index), _ -> new ArrayList<>())
-                        .add(new ProduceRequestData.PartitionProduceData().setIndex(index)
+                        .add(new PartitionProduceData().setIndex(index)
                                 .setRecords(write.nextBatch()));
             } catch (RestError e) {
                 write.onFailure(e);
@@ -86,11 +89,11 @@ final class TopicWrite {
     }
 
     private CompletableFuture<Void> send(String name, int leader,
-            List<ProduceRequestData.PartitionProduceData> batches) {
+            List<PartitionProduceData> batches) {
         ProduceRequestData request = new ProduceRequestData().setAcks(ALL_REPLICAS)
                 .setTimeoutMs(REPLICATION_TIMEOUT_MS);
         request.topicData()
-                .add(new ProduceRequestData.TopicProduceData().setName(name).setPartitionData(batches));
+                .add(new TopicProduceData().setName(name).setPartitionData(batches));
         return gateway.call(topic.user(), leader, PRODUCE_VERSION, request, ProduceResponseData.class)
                 .thenAccept(response -> response.responses().forEach(ofTopic -> ofTopic.partitionResponses()
                         .forEach(each -> of(each.index()).onResponse(each))))
@@ -105,6 +108,7 @@ final class TopicWrite {
         return Objects.requireNonNull(pending.get(partition));
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The next step flattens the nested future.
     private CompletableFuture<Void> next() {
         hasWritten |= pending.values().stream().anyMatch(PartitionWrite::hasWritten);
         pending.values().forEach(this::giveUpIfLate);
@@ -122,7 +126,8 @@ final class TopicWrite {
 
     private CompletableFuture<Void> withoutRoute(RestError error) {
         pending.values().forEach(each -> each.fail(error.isInDoubt()
-                ? RestError.unavailable("The leaders of the " + topic + " are unknown at the moment.") : error));
+                ? RestError.unavailable("The leaders of the " + topic + " are unknown at the moment.")
+                : error));
         return completedFuture(null);
     }
 
@@ -132,7 +137,8 @@ final class TopicWrite {
         RestError obstacle = write.obstacle();
         if (obstacle == null) {
             if (elapsedMs > MAX_DURATION_MS)
-                write.fail(RestError.unavailable("It was not sent, since the earlier records took too long."));
+                write.fail(
+                        RestError.unavailable("It was not sent, since the earlier records took too long."));
         } else if (elapsedMs + obstacle.retryAfterMs() > Gateway.RETRY_TIMEOUT_MS
                 || (!hasWritten && obstacle.retryAfterMs() > Gateway.MAX_QUOTA_DELAY_MS)) {
             write.fail(obstacle);

@@ -1,18 +1,18 @@
 package io.tidemark.broker.rest.write;
 
-import java.util.ArrayList;
-import org.apache.kafka.common.header.Header;
-import java.io.IOException;
 import io.tidemark.broker.rest.call.JsonBody;
 import io.tidemark.broker.rest.call.JsonSlice;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
-import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.common.schema.SchemaType;
+import io.tidemark.replication.record.RecordBatch;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the body of a write by Confluent's v2. Used once, by one thread. */
 final class V2Body {
@@ -37,12 +37,13 @@ final class V2Body {
             this.missingCode = missingCode;
         }
 
-        SubmittedRecord.@Nullable SubmittedField field(@Nullable JsonSlice data) {
+        @Nullable
+        SubmittedField field(@Nullable JsonSlice data) {
             if (data == null)
                 return null;
             if (encoding == null)
                 encoding = encoding();
-            return new SubmittedRecord.SubmittedField(encoding, data);
+            return new SubmittedField(encoding, data);
         }
 
         private FieldEncoding encoding() {
@@ -58,7 +59,8 @@ final class V2Body {
 
         private FieldEncoding schemaless(FieldEncoding plain) {
             if (id > 0 || text != null)
-                throw RestError.invalid("The format " + format + " takes no schema; change the Content-Type.");
+                throw RestError
+                        .invalid("The format " + format + " takes no schema; change the Content-Type.");
             return plain;
         }
 
@@ -83,8 +85,9 @@ final class V2Body {
     V2Body(String contentType, String topic, int partitionOfPath) {
         Matcher type = MEDIA_TYPE.matcher(contentType);
         if (!type.matches())
-            throw new RestError(415, 415, "The Content-Type must be application/vnd.kafka.FORMAT.v2+json, where"
-                    + " FORMAT is json, text, binary, avro, protobuf or jsonschema.");
+            throw new RestError(415, 415,
+                    "The Content-Type must be application/vnd.kafka.FORMAT.v2+json, where"
+                            + " FORMAT is json, text, binary, avro, protobuf or jsonschema.");
         format = type.group(1);
         this.topic = topic;
         this.partitionOfPath = partitionOfPath;
@@ -96,8 +99,9 @@ final class V2Body {
             throw RestError.invalid("The body needs an array 'records' that is not empty.");
         List<SubmittedRecord> submitted = new ArrayList<>(records.size());
         for (RawRecord each : records)
-            submitted.add(new SubmittedRecord(each.partition(), RecordBatch.NO_TIMESTAMP, keys.field(each.key()),
-                    values.field(each.value()), each.headers()));
+            submitted.add(
+                    new SubmittedRecord(each.partition(), RecordBatch.NO_TIMESTAMP, keys.field(each.key()),
+                            values.field(each.value()), each.headers()));
         return submitted;
     }
 

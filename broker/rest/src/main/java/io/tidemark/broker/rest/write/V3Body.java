@@ -1,18 +1,18 @@
 package io.tidemark.broker.rest.write;
 
-import java.time.format.DateTimeParseException;
-import org.apache.kafka.common.header.Header;
-import java.io.IOException;
-import java.time.Instant;
 import io.tidemark.broker.rest.call.JsonBody;
 import io.tidemark.broker.rest.call.JsonSlice;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.common.schema.SchemaType;
+import io.tidemark.replication.record.RecordBatch;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the body of a write by Confluent's v3: one record, or several in a row. Used once, by one thread. */
 final class V3Body {
@@ -30,8 +30,8 @@ final class V3Body {
     private SubmittedRecord record(JsonBody json) throws IOException {
         int partition = SubmittedRecord.ANY_PARTITION;
         long timestampMs = RecordBatch.NO_TIMESTAMP;
-        SubmittedRecord.SubmittedField key = null;
-        SubmittedRecord.SubmittedField value = null;
+        SubmittedField key = null;
+        SubmittedField value = null;
         List<Header> ofRecord = List.of();
         while (json.nextField()) {
             switch (json.fieldName()) {
@@ -70,7 +70,8 @@ final class V3Body {
             this.defaultSubject = defaultSubject;
         }
 
-        SubmittedRecord.@Nullable SubmittedField read(JsonBody json) throws IOException {
+        @Nullable
+        SubmittedField read(JsonBody json) throws IOException {
             JsonSlice data = null;
             for (json.object(); json.nextField();) {
                 switch (json.fieldName()) {
@@ -82,24 +83,29 @@ final class V3Body {
                     case "schema_version" -> schemaVersion = json.number(1, Integer.MAX_VALUE);
                     case "subject_name_strategy" -> {
                         if (!json.text().equals("TOPIC_NAME"))
-                            throw json.invalid("must be TOPIC_NAME; for another subject, name it in 'subject'");
+                            throw json
+                                    .invalid("must be TOPIC_NAME; for another subject, name it in 'subject'");
                     }
-                    default -> throw json.unknownField("data, type, subject, schema, schema_id and schema_version");
+                    default ->
+                        throw json.unknownField("data, type, subject, schema, schema_id and schema_version");
                 }
             }
-            return data == null ? null : new SubmittedRecord.SubmittedField(encoding(json), data);
+            return data == null ? null : new SubmittedField(encoding(json), data);
         }
 
         private FieldEncoding encoding(JsonBody json) {
             return switch (type) {
-                case "BINARY", "JSON", "STRING" -> {
-                    if (subject != null || schema != null || schemaId > 0 || schemaVersion > 0)
-                        throw json.invalid("has the type " + type + ", which takes no schema");
-                    yield FieldEncoding.Schemaless.valueOf(type);
-                }
+                case "BINARY", "JSON", "STRING" -> schemaless(json);
                 case "", "AVRO", "PROTOBUF", "JSONSCHEMA" -> new FieldEncoding.BySchema(query(json));
-                default -> throw json.invalid("needs the type JSON, STRING, BINARY, AVRO, PROTOBUF or JSONSCHEMA");
+                default ->
+                    throw json.invalid("needs the type JSON, STRING, BINARY, AVRO, PROTOBUF or JSONSCHEMA");
             };
+        }
+
+        private FieldEncoding schemaless(JsonBody json) {
+            if (subject != null || schema != null || schemaId > 0 || schemaVersion > 0)
+                throw json.invalid("has the type " + type + ", which takes no schema");
+            return FieldEncoding.Schemaless.valueOf(type);
         }
 
         private SchemaQuery query(JsonBody json) {
@@ -109,7 +115,8 @@ final class V3Body {
             if (schemaId > 0)
                 return SchemaQuery.byId(schemaId, named);
             if (schema == null)
-                return SchemaQuery.byVersion(named, schemaVersion > 0 ? Integer.toString(schemaVersion) : "latest");
+                return SchemaQuery.byVersion(named,
+                        schemaVersion > 0 ? Integer.toString(schemaVersion) : "latest");
             if (type.isEmpty())
                 throw json.invalid("has a schema, and so needs the type AVRO, PROTOBUF or JSONSCHEMA");
             return SchemaQuery.registering(named,

@@ -1,19 +1,19 @@
 package io.tidemark.broker.rest.write;
 
-import java.nio.ByteBuffer;
-import java.util.function.Function;
-import io.tidemark.broker.http.HttpReply;
-import java.io.IOException;
-import java.time.Instant;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.rest.call.JsonReplies;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.broker.rest.schema.UsableSchema;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The records of a request with their results, as replies. The status is 200 only if all of them are written. */
 record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSchema> schemas,
@@ -43,13 +43,13 @@ record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSche
     }
 
     private void writeSchemaId(JsonGenerator json, String name,
-            Function<SubmittedRecord, SubmittedRecord.@Nullable SubmittedField> part) throws IOException {
+            Function<SubmittedRecord, @Nullable SubmittedField> part) throws IOException {
         UsableSchema schema = schemas.isEmpty() ? null
                 : schemaOf(submitted.stream().map(part).filter(Objects::nonNull).findFirst().orElse(null));
         json.writeObjectField(name, schema == null ? null : schema.id());
     }
 
-    private @Nullable UsableSchema schemaOf(SubmittedRecord.@Nullable SubmittedField field) {
+    private @Nullable UsableSchema schemaOf(@Nullable SubmittedField field) {
         return field != null && field.encoding() instanceof FieldEncoding.BySchema(SchemaQuery query)
                 ? schemas.get(query) : null;
     }
@@ -83,11 +83,13 @@ record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSche
         });
     }
 
-    private void writeResult(JsonGenerator json, int index, String clusterId, String topic) throws IOException {
+    private void writeResult(JsonGenerator json, int index, String clusterId, String topic)
+            throws IOException {
         OutgoingRecord record = records.get(index);
         if (record.error != null) {
             json.writeNumberField("error_code", record.error.code());
-            json.writeStringField("message", records.size() == 1 ? record.error.message() : record.error.brief());
+            json.writeStringField("message",
+                    records.size() == 1 ? record.error.message() : record.error.brief());
             return;
         }
         json.writeNumberField("error_code", JsonReplies.OK);
@@ -100,7 +102,7 @@ record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSche
         writeField(json, "value", submitted.get(index).value(), record.value);
     }
 
-    private void writeField(JsonGenerator json, String name, SubmittedRecord.@Nullable SubmittedField field,
+    private void writeField(JsonGenerator json, String name, @Nullable SubmittedField field,
             @Nullable ByteBuffer stored) throws IOException {
         if (field == null || stored == null)
             return;

@@ -1,29 +1,30 @@
 package io.tidemark.broker.rest.write;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import io.tidemark.broker.rest.client.Gateway;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.tidemark.broker.http.HttpReply;
-import java.util.List;
-import java.util.Map;
-import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.rest.client.Gateway;
+import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.schema.SchemaAccess;
 import io.tidemark.broker.rest.schema.SchemaQuery;
-import java.util.Set;
-import java.util.function.Supplier;
-import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.schema.UsableSchema;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import io.tidemark.common.budget.MemoryBudget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The routes that write. Called on the workers. */
 public final class WriteRoutes {
     /** Twice the limit of a body: the defaults of a schema can make a value larger than its JSON. */
-    static final int MAX_ENCODED_BYTES = 8 << 20;
+    private static final int MAX_ENCODED_BYTES = 8 << 20;
     /** The heap of the objects for a record or a header, with its part of the reply. */
     private static final int HEAP_BYTES_PER_OBJECT = 400;
     private static final int HEAP_SHARE = 8;
@@ -70,7 +71,8 @@ public final class WriteRoutes {
                 })).thenComposeAsync(send, gateway.workers()));
     }
 
-    private List<OutgoingRecord> encode(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSchema> found) {
+    private List<OutgoingRecord> encode(List<SubmittedRecord> submitted,
+            Map<SchemaQuery, UsableSchema> found) {
         List<OutgoingRecord> records = new ArrayList<>(submitted.size());
         long wallMs = gateway.clock().wallMs();
         long bytes = 0;
@@ -78,7 +80,8 @@ public final class WriteRoutes {
             records.add(each.encode(records.size(), found, wallMs));
             bytes += records.getLast().maxBytes;
             if (bytes > MAX_ENCODED_BYTES)
-                throw RestError.tooLarge("The encoded records are larger than " + MAX_ENCODED_BYTES + " bytes.");
+                throw RestError
+                        .tooLarge("The encoded records are larger than " + MAX_ENCODED_BYTES + " bytes.");
         }
         return records;
     }
@@ -102,6 +105,7 @@ public final class WriteRoutes {
         if (!budget.admits(1))
             throw RestError.unavailable("Too many records are being written; try again.");
         budget.add(heapBytes);
-        return completedFuture(step).thenCompose(Supplier::get).whenComplete((_, _) -> budget.add(-heapBytes));
+        return completedFuture(step).thenCompose(Supplier::get)
+                .whenComplete((_, _) -> budget.add(-heapBytes));
     }
 }

@@ -1,18 +1,20 @@
 package io.tidemark.broker.rest.queue;
 
-import java.nio.ByteBuffer;
-import org.apache.kafka.common.compress.Compression;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.broker.rest.read.FetchedRecord;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
+import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.Uuid;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class TakenBatchesTest {
     private static final Uuid TOPIC_ID = new Uuid(1, 2);
@@ -21,8 +23,9 @@ class TakenBatchesTest {
     void onlyLockedRecordsAreDeliveredAndLockedOffsetsWithoutOneAreGaps() {
         MemoryRecordsBuilder compacted = MemoryRecords.builder(ByteBuffer.allocate(1_000), Compression.NONE,
                 TimestampType.CREATE_TIME, 10);
-        LongStream.of(10, 11, 13, 14, 15).forEach(each -> compacted.appendWithOffset(each, new SimpleRecord(0, new byte[1])));
-        TakenBatches taken = new TakenBatches(TOPIC_ID, 7, 1_000, List.of(new ShareFetchResponseData.PartitionData()
+        LongStream.of(10, 11, 13, 14, 15)
+                .forEach(each -> compacted.appendWithOffset(each, new SimpleRecord(0, new byte[1])));
+        TakenBatches taken = new TakenBatches(TOPIC_ID, 7, 1_000, List.of(new PartitionData()
                 .setPartitionIndex(3).setRecords(compacted.build())
                 .setAcquiredRecords(List.of(range(11, 13, 2), range(15, 15, 1)))));
 
@@ -33,8 +36,8 @@ class TakenBatchesTest {
         assertThat(taken.gaps(records)).containsExactly(new Receipt(TOPIC_ID, 3, 12, 7));
     }
 
-    private static ShareFetchResponseData.AcquiredRecords range(long first, long last, int deliveryCount) {
-        return new ShareFetchResponseData.AcquiredRecords().setFirstOffset(first).setLastOffset(last)
+    private static AcquiredRecords range(long first, long last, int deliveryCount) {
+        return new AcquiredRecords().setFirstOffset(first).setLastOffset(last)
                 .setDeliveryCount((short) deliveryCount);
     }
 }

@@ -1,18 +1,19 @@
 package io.tidemark.broker.rest.write;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.tidemark.broker.rest.call.RestError;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import org.apache.kafka.common.utils.Utils;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.broker.rest.call.RestError;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WriteBodiesTest {
     private static List<String> values(String format, String body) {
@@ -21,7 +22,8 @@ class WriteBodiesTest {
 
     private static List<String> values(String format, byte[] body) {
         List<SubmittedRecord> records = format.equals("v3") ? new V3Body("t").read(body)
-                : new V2Body("application/vnd.kafka." + format + ".v2+json", "t", SubmittedRecord.ANY_PARTITION).read(body);
+                : new V2Body("application/vnd.kafka." + format + ".v2+json", "t",
+                        SubmittedRecord.ANY_PARTITION).read(body);
         SubmittedRecord.schemasOf(records);
         return records.stream().map(each -> each.encode(0, Map.of(), 0).value)
                 .map(each -> each == null ? "(tombstone)" : Utils.utf8(each)).toList();
@@ -29,17 +31,20 @@ class WriteBodiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-0", "1.10", "1E400", "12345678901234567890.123", "true", "\"\"", "\"null\"",
-            "\"\\u00e4 ä \\\\\"", "[ 1 ,\n2 ]", "{\"a\":null,\"a\":\"}\"}"})
+        "\"\\u00e4 ä \\\\\"", "[ 1 ,\n2 ]", "{\"a\":null,\"a\":\"}\"}"})
     void jsonIsStoredByteForByte(String value) {
-        assertThat(values("json", "\uFEFF{\"records\":[{\"value\":%1$s},{\"value\" : %1$s ,\"key\":1}]}".formatted(value)))
+        assertThat(values("json",
+                "\uFEFF{\"records\":[{\"value\":%1$s},{\"value\" : %1$s ,\"key\":1}]}".formatted(value)))
                 .containsExactly(value, value);
-        assertThat(values("v3", "{\"value\":{\"data\":" + value + ",\"type\":\"JSON\"}}")).containsExactly(value);
+        assertThat(values("v3", "{\"value\":{\"data\":" + value + ",\"type\":\"JSON\"}}"))
+                .containsExactly(value);
     }
 
     @Test
     void textLosesOnlyItsEscapesAndNullIsATombstone() {
-        assertThat(values("text", """
-                {"records": [{"value": "😀"}, {"value": "\\ud83d\\ude00\\u0000\\""}, {"value": ""}, {"value": null}, {}]}"""))
+        assertThat(values("text",
+                """
+                        {"records": [{"value": "😀"}, {"value": "\\ud83d\\ude00\\u0000\\""}, {"value": ""}, {"value": null}, {}]}"""))
                 .containsExactly("😀", "😀\0\"", "", "(tombstone)", "(tombstone)");
     }
 
@@ -64,13 +69,15 @@ class WriteBodiesTest {
             v3     | {"value":{"schema_id":1,"schema_version":1,"data":1}}   | only one of
             """)
     void aMistakeIsNamed(String format, String body, String message) {
-        assertThatThrownBy(() -> values(format, body)).isInstanceOf(RestError.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> values(format, body)).isInstanceOf(RestError.class)
+                .hasMessageContaining(message);
     }
 
     @Test
     void bytesThatAreNotUtf8AreRefusedInsteadOfReplaced() {
         assertThatThrownBy(
-                () -> values("text", "{\"records\":[{\"value\":\"ä\"}]}".getBytes(StandardCharsets.ISO_8859_1)))
+                () -> values("text",
+                        "{\"records\":[{\"value\":\"ä\"}]}".getBytes(StandardCharsets.ISO_8859_1)))
                 .hasMessageContaining("not valid UTF-8");
     }
 
@@ -80,10 +87,12 @@ class WriteBodiesTest {
 
         assertThatThrownBy(() -> values("json", "{\"records\":[" + "{},".repeat(1_000_000) + "{}]}"))
                 .hasMessageContaining("at most 10000 elements");
-        assertThatThrownBy(() -> values("v3", "{}".repeat(1_000_000))).hasMessageContaining("at most 10000 records");
+        assertThatThrownBy(() -> values("v3", "{}".repeat(1_000_000)))
+                .hasMessageContaining("at most 10000 records");
         assertThatThrownBy(() -> values("v3", headers.repeat(300))).hasMessageContaining("at most 50000");
         assertThatThrownBy(() -> values("v3", IntStream.range(1, 1_000)
-                .mapToObj("{\"key\":{\"schema_id\":%d,\"data\":1}}"::formatted).collect(Collectors.joining())))
+                .mapToObj("{\"key\":{\"schema_id\":%d,\"data\":1}}"::formatted)
+                .collect(Collectors.joining())))
                 .hasMessageContaining("at most 32 schemas");
         assertThatThrownBy(() -> values("json", "{\"records\":[{\"value\":" + "[".repeat(1_000_000)))
                 .hasMessageContaining("depth");

@@ -1,14 +1,14 @@
 package io.tidemark.broker.share.api;
 
 import io.tidemark.broker.api.ApiRequest;
-import java.nio.ByteBuffer;
 import io.tidemark.broker.share.partition.DetachedLocks;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import java.util.OptionalLong;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.apache.kafka.common.message.ShareFetchRequestData;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
 import java.util.UUID;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
  * Extends ShareFetch for the HTTP gateway, whose clients have no connection that could own their records. Only a

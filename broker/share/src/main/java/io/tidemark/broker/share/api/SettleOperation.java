@@ -1,34 +1,34 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.common.status.LockedRecord;
-
-import io.tidemark.common.access.AccessRight;
-import io.tidemark.broker.share.partition.AcknowledgeType;
-import org.apache.kafka.common.acl.AclOperation;
-import java.util.function.Consumer;
-import io.tidemark.broker.share.partition.DetachedSettlement;
-import org.apache.kafka.common.protocol.Errors;
 import io.tidemark.broker.api.FanOut;
-import java.util.HashMap;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import java.util.List;
-import java.util.function.LongFunction;
-import java.util.Map;
 import io.tidemark.broker.operation.NodeOperation;
-import io.tidemark.common.status.NodeStatusRequest;
-import java.util.Objects;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
-import org.apache.kafka.common.resource.ResourceType;
+import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.broker.share.partition.DetachedSettlement;
+import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.status.LockedRecord;
+import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.SettlePart;
 import io.tidemark.common.status.SettleRequest;
-import io.tidemark.broker.share.SharePartitionId;
-import io.tidemark.broker.share.partition.SharePartitions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
-import org.apache.kafka.common.TopicIdPartition;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** Accepts, releases, rejects or renews records of a {@link DetachedFetch}, each with a result of its own. Thread-safe. */
 record SettleOperation(SharePartitions partitions) {
@@ -54,7 +54,8 @@ record SettleOperation(SharePartitions partitions) {
             offsets.computeIfAbsent(LockOfPartition.of(each), _ -> new TreeSet<>()).add(each.getOffset());
         List<LockOfPartition> locks = List.copyOf(offsets.keySet());
         FanOut.<LockOfPartition, LongFunction<Errors>>run(locks,
-                (lock, done) -> settle(request, lock.partition(), DetachedFetch.owner(principal, lock.lockId()),
+                (lock, done) -> settle(request, lock.partition(),
+                        DetachedFetch.owner(principal, lock.lockId()),
                         Objects.requireNonNull(offsets.get(lock)), done),
                 results -> call.complete(toPart(request, locks, results)));
     }
@@ -64,8 +65,9 @@ record SettleOperation(SharePartitions partitions) {
         SharePartitionId id = new SharePartitionId(request.getGroup(),
                 new Uuid(request.getTopicIdHigh(), request.getTopicIdLow()), partition);
         TopicIdPartition found = partitions.find(id);
-        int type = request.getAcknowledgeType();
-        if (type < 0 || type > AcknowledgeType.RENEW.ordinal())
+        AcknowledgeType type = Stream.of(AcknowledgeType.values())
+                .filter(each -> each.name().equals(request.getAcknowledgeType())).findFirst().orElse(null);
+        if (type == null)
             done.accept(_ -> Errors.INVALID_REQUEST);
         // The rights were checked for the name.
         else if (found == null || !found.topic().equals(request.getTopic()))
@@ -75,7 +77,7 @@ record SettleOperation(SharePartitions partitions) {
         else
             partitions.dispatch(found,
                     on -> new DetachedSettlement(on, request.getGroup(), found, owner,
-                            AcknowledgeType.values()[type]).apply(offsets, done),
+                            type).apply(offsets, done),
                     () -> done.accept(_ -> Errors.REQUEST_TIMED_OUT));
     }
 
@@ -88,7 +90,8 @@ record SettleOperation(SharePartitions partitions) {
                 .setRenewedLockMs(partitions.lockMs(request.getGroup()));
         for (LockedRecord each : request.getRecordsList())
             part.addSettleErrors(
-                    Objects.requireNonNull(byLock.get(LockOfPartition.of(each))).apply(each.getOffset()).code());
+                    Objects.requireNonNull(byLock.get(LockOfPartition.of(each))).apply(each.getOffset())
+                            .code());
         return part;
     }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.broker.share.api;
 
-import java.util.OptionalLong;
-
 import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
@@ -25,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -99,7 +98,8 @@ public final class ShareFetchApi
             responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
             return;
         }
-        if (groupId == null || !ShareCoordinators.isPossible(groupId) || memberId == null || !isValid(request)) {
+        if (groupId == null || !ShareCoordinators.isPossible(groupId) || memberId == null
+                || !isValid(request)) {
             responder.respond(refusal(Errors.INVALID_REQUEST));
             return;
         }
@@ -168,7 +168,8 @@ public final class ShareFetchApi
                 || body.maxWaitMs() != 0;
         boolean saysAnything = body.topics().stream().flatMap(each -> each.partitions().stream())
                 .anyMatch(each -> !each.acknowledgementBatches().isEmpty());
-        return (mode == BATCH_OPTIMIZED || mode == RECORD_LIMIT || DetachedFetch.isRequested(request)) && !(body.isRenewAck() && wantsRecords)
+        return (mode == BATCH_OPTIMIZED || mode == RECORD_LIMIT || DetachedFetch.isRequested(request))
+                && !(body.isRenewAck() && wantsRecords)
                 && !(body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH && saysAnything);
     }
 

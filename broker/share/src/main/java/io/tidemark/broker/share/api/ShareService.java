@@ -101,6 +101,7 @@ public final class ShareService implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(new ShareGroupStatuses(partitions).operation(), new SettleOperation(partitions).operation());
+        return List.of(new ShareGroupStatuses(partitions).operation(),
+                new SettleOperation(partitions).operation());
     }
 }

@@ -8,7 +8,7 @@ public final class DetachedLocks {
     /** For how long a fetch or an expiry is reported. */
     static final int RECENT_MS = 300_000;
 
-    /** @param expiredRecords those whose locks have expired since the last quiet period of {@link #RECENT_MS} */
+    /** Counts the records whose locks have expired since the last quiet period of {@link #RECENT_MS}. */
     public record RecentUse(boolean hasReceivers, long expiredRecords) {
         static final RecentUse NONE = new RecentUse(false, 0);
     }

@@ -1,15 +1,15 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.broker.api.FanOut;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.function.Consumer;
-import org.apache.kafka.common.protocol.Errors;
-import io.tidemark.broker.api.FanOut;
 import java.util.List;
-import java.util.function.LongFunction;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Acknowledges records that one of the {@link DetachedLocks} holds in one partition. Unlike a session's, each record has a
@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicIdPartition;
 public record DetachedSettlement(ShardSharePartitions on, String groupId, TopicIdPartition partition,
         long owner, AcknowledgeType type) {
 
-    /** @param done called once, on the shard, with the result for each offset */
+    /** Calls back once, on the shard, with the result for each offset. */
     public void apply(SortedSet<Long> offsets, Consumer<LongFunction<Errors>> done) {
         // A session's acknowledgement below the start offset would be confirmed without effect.
         long startOffset = startOffset();
@@ -38,22 +38,20 @@ public record DetachedSettlement(ShardSharePartitions on, String groupId, TopicI
         return found.isEmpty() ? 0 : found.getFirst().startOffset();
     }
 
+    /** Goes backwards, so that the start offset does not pass a record before its turn. */
     private void acknowledgeEach(List<Long> offsets, Consumer<LongFunction<Errors>> done) {
-        FanOut.<Long, Errors>run(offsets, (offset, result) -> {
-            if (offset < startOffset())
-                result.accept(Errors.INVALID_RECORD_STATE);
-            else
-                acknowledge(List.of(offset), result);
-        }, results -> done.accept(offset -> {
-            int index = Collections.binarySearch(offsets, offset);
-            return index < 0 ? Errors.INVALID_RECORD_STATE : results.get(index);
-        }));
+        FanOut.<Long, Errors>run(offsets.reversed(), (offset, result) -> acknowledge(List.of(offset), result),
+                results -> done.accept(offset -> {
+                    int index = Collections.binarySearch(offsets, offset);
+                    return index < 0 ? Errors.INVALID_RECORD_STATE : results.reversed().get(index);
+                }));
     }
 
     /** A new leader takes a record that it has not given out yet for an invalid request. */
     private void acknowledge(List<Long> offsets, Consumer<Errors> callback) {
         on.acknowledge(groupId, owner, partition,
                 offsets.stream().map(each -> new Acknowledgement(each, each, type)).toList(),
-                error -> callback.accept(error == Errors.INVALID_REQUEST ? Errors.INVALID_RECORD_STATE : error));
+                error -> callback
+                        .accept(error == Errors.INVALID_REQUEST ? Errors.INVALID_RECORD_STATE : error));
     }
 }

@@ -14,7 +14,8 @@ import org.apache.kafka.common.TopicIdPartition;
  * @param isLast whether it takes what there is, even if that is less
  * @param allowsLastDelivery whether the session is known to hold no records; see {@link SessionHoldings}
  */
-public record ShareFetchPart(String groupId, long session, long owner, List<TopicIdPartition> partitions, int maxRecords,
+public record ShareFetchPart(String groupId, long session, long owner, List<TopicIdPartition> partitions,
+        int maxRecords,
         boolean isStrict, int batchSize, int minBytes, int maxBytes, boolean isFirst, boolean isLast,
         boolean allowsLastDelivery) {
     Acquisition wish(int records, boolean isFirstOfShard) {

@@ -370,7 +370,8 @@ final class SharePartition {
     /** Returns what is in flight; null while the state is being read. */
     @Nullable
     InFlightSummary summary() {
-        return state instanceof State.Open(InFlightRecords records, _) ? records.summary(ports.nowMs()).with(detached.recentUse(ports.nowMs()))
+        return state instanceof State.Open(InFlightRecords records, _)
+                ? records.summary(ports.nowMs()).with(detached.recentUse(ports.nowMs()))
                 : null;
     }
 

@@ -1,8 +1,7 @@
 package io.tidemark.broker.share.session;
 
-import io.tidemark.broker.share.partition.DetachedLocks;
-
 import io.tidemark.broker.share.partition.AcquiredRange;
+import io.tidemark.broker.share.partition.DetachedLocks;
 import io.tidemark.broker.share.partition.SessionHoldings;
 import io.tidemark.broker.share.partition.ShardSharePartitions;
 import io.tidemark.broker.share.partition.ShareFetchPart;
@@ -223,7 +222,8 @@ public final class RunningShareFetch {
         return new ShareFetchPart(session.groupId(), session.id(), owner, parts.getOrDefault(on, List.of()),
                 (int) Math.max(0, limits.maxRecords() - records), limits.isStrict(), limits.batchSize(),
                 minBytes,
-                limits.maxBytes() - bytes, records == 0, isLastRound || DetachedLocks.isOwner(owner), allowsLastDelivery);
+                limits.maxBytes() - bytes, records == 0, isLastRound || DetachedLocks.isOwner(owner),
+                allowsLastDelivery);
     }
 
     private void found(Map<TopicIdPartition, TakenRecords> found, List<ShardSharePartitions> shards,

@@ -1,8 +1,5 @@
 package io.tidemark.common.admin.health;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-
 import io.tidemark.common.admin.health.ObservedShareGroup.LetterTopic;
 import io.tidemark.common.admin.health.ObservedShareGroup.SharedPartition;
 import io.tidemark.common.admin.text.ConsoleText;
@@ -10,7 +7,9 @@ import io.tidemark.common.admin.text.ShellWord;
 import io.tidemark.common.admin.text.Wording;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Derives findings about a share group. */
 public final class ShareGroupDiagnosis {

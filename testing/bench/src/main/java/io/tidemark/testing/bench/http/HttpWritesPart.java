@@ -1,37 +1,37 @@
 package io.tidemark.testing.bench.http;
 
-import org.apache.kafka.clients.admin.Admin;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.io.BufferedInputStream;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import java.util.concurrent.Callable;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.Clusters;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.io.DataInputStream;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import io.tidemark.testing.bench.Figures;
+import io.tidemark.testing.bench.Part;
+import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.cluster.FreePorts;
-import java.util.concurrent.Future;
+import io.tidemark.testing.cluster.TidemarkCluster;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import java.util.List;
-import io.tidemark.testing.bench.load.LoadTopic;
-import java.util.Map;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import io.tidemark.testing.bench.Part;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import java.net.Socket;
-import io.tidemark.testing.cluster.TidemarkCluster;
 import org.apache.kafka.common.TopicPartition;
-
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * Writes the same JSON values over HTTP and with Java's producer, in turns, as fast as three nodes accept them. The HTTP
@@ -54,9 +54,11 @@ public final class HttpWritesPart implements Part {
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
         List<Integer> ports = FreePorts.take(NODES);
-        try (TidemarkCluster cluster = TidemarkCluster.create(directory, node -> directory.resolve("data-" + node),
+        try (TidemarkCluster cluster = TidemarkCluster.create(directory,
+                node -> directory.resolve("data-" + node),
                 Clusters.launcher(), NODES, node -> LoadTopic.NODE_SETTINGS
-                        + "http.records.enable=true\nhttp.listener=http://127.0.0.1:" + ports.get(node - 1) + "\n")) {
+                        + "http.records.enable=true\nhttp.listener=http://127.0.0.1:" + ports.get(node - 1)
+                        + "\n")) {
             cluster.startAll();
             compare("json_100b", value(100), cluster, ports, figures);
             compare("json_1k", value(1_000), cluster, ports, figures);
@@ -66,7 +68,8 @@ public final class HttpWritesPart implements Part {
     /** Returns an object with a field for each 25 bytes. */
     private static String value(int bytes) {
         String fields = IntStream.range(0, bytes / 25 - 1)
-                .mapToObj(i -> (i % 2 == 0 ? "\"text%02d\":\"Lorem ipsum d\"," : "\"number%02d\":1234567890.12,").formatted(i))
+                .mapToObj(i -> (i % 2 == 0 ? "\"text%02d\":\"Lorem ipsum d\","
+                        : "\"number%02d\":1234567890.12,").formatted(i))
                 .collect(Collectors.joining());
         return "{" + fields + "\"id\":\"" + "7".repeat(bytes - fields.length() - 9) + "\"}";
     }
@@ -77,10 +80,12 @@ public final class HttpWritesPart implements Part {
         List<ClusterComparison.Pair<Double>> rounds = ClusterComparison.inTurns(WARM_UP_ROUNDS + ROUNDS,
                 () -> mbPerS(cluster, records, topic -> post(ports, topic, value, records)),
                 () -> mbPerS(cluster, records, topic -> produce(cluster, topic, value, records)));
-        figures.put(name + "_mb_per_s", "producer", rounds.stream().skip(WARM_UP_ROUNDS).toList(), each -> each);
+        figures.put(name + "_mb_per_s", "producer", rounds.stream().skip(WARM_UP_ROUNDS).toList(),
+                each -> each);
     }
 
-    private static double mbPerS(TidemarkCluster cluster, int recordsPerBatch, TopicWriter writer) throws Exception {
+    private static double mbPerS(TidemarkCluster cluster, int recordsPerBatch, TopicWriter writer)
+            throws Exception {
         try (LoadTopic topic = LoadTopic.create(cluster, PARTITIONS, Map.of());
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             long startNanos = System.nanoTime();
@@ -88,7 +93,8 @@ public final class HttpWritesPart implements Part {
             double seconds = (System.nanoTime() - startNanos) / 1e9;
             long stored = admin
                     .listOffsets(IntStream.range(0, PARTITIONS).boxed().collect(
-                            Collectors.toMap(each -> new TopicPartition(topic.name(), each), _ -> OffsetSpec.latest())))
+                            Collectors.toMap(each -> new TopicPartition(topic.name(), each),
+                                    _ -> OffsetSpec.latest())))
                     .all().get().values().stream().mapToLong(each -> each.offset()).sum();
             if (stored != (long) BATCHES * recordsPerBatch)
                 throw new IOException("The topic has " + stored + " records");
@@ -107,14 +113,17 @@ public final class HttpWritesPart implements Part {
     }
 
     private static void post(List<Integer> ports, String topic, String value, int records) throws Exception {
-        String body = "{\"records\":[" + String.join(",", Collections.nCopies(records, "{\"value\":" + value + "}")) + "]}";
+        String body = "{\"records\":["
+                + String.join(",", Collections.nCopies(records, "{\"value\":" + value + "}")) + "]}";
         byte[] request = ("POST /topics/" + topic + " HTTP/1.1\r\nHost: localhost\r\n"
-                + "Content-Type: application/vnd.kafka.json.v2+json\r\nContent-Length: " + body.length() + "\r\n\r\n"
+                + "Content-Type: application/vnd.kafka.json.v2+json\r\nContent-Length: " + body.length()
+                + "\r\n\r\n"
                 + body).getBytes(US_ASCII);
         AtomicInteger left = new AtomicInteger(BATCHES);
         try (ExecutorService clients = Executors.newFixedThreadPool(CONNECTIONS)) {
             for (Future<Boolean> each : clients.invokeAll(IntStream.range(0, CONNECTIONS)
-                    .<Callable<Boolean>>mapToObj(i -> () -> post(ports.get(i % NODES), request, left)).toList()))
+                    .<Callable<Boolean>>mapToObj(i -> () -> post(ports.get(i % NODES), request, left))
+                    .toList()))
                 each.get();
         }
     }
@@ -129,7 +138,8 @@ public final class HttpWritesPart implements Part {
                 while (head.indexOf("\r\n\r\n", head.length() - 4) < 0)
                     head.append((char) in.readUnsignedByte());
                 byte[] reply = in.readNBytes(
-                        Integer.parseInt(head.toString().replaceFirst("(?s).*Content-Length: (\\d+).*", "$1")));
+                        Integer.parseInt(
+                                head.toString().replaceFirst("(?s).*Content-Length: (\\d+).*", "$1")));
                 if (head.indexOf("HTTP/1.1 200") != 0)
                     throw new IOException(head + new String(reply, US_ASCII));
             }

@@ -1,15 +1,15 @@
 package io.tidemark.broker.rest.queue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.broker.rest.read.ReadOptions;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
 import java.util.List;
 import java.util.Optional;
-import io.tidemark.broker.rest.read.ReadOptions;
-import io.tidemark.broker.rest.call.RestError;
 import org.apache.kafka.common.Uuid;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The bodies of calls to queues, with their receipts: an accepted receipt has one spelling, and belongs to one group. */
 public final class QueueBodyFuzzer implements FuzzTarget {
@@ -18,7 +18,10 @@ public final class QueueBodyFuzzer implements FuzzTarget {
     @Override
     public List<byte[]> validInputs() {
         String receipt = new Receipt(new Uuid(1, 2), 3, 4, -5).encode(GROUP);
-        return List.of(FuzzInput.of(0, "{\"topic\":\"t\",\"max_records\":5,\"timeout\":0,\"format\":\"json\"}".getBytes(UTF_8)),
+        return List.of(
+                FuzzInput.of(0,
+                        "{\"topic\":\"t\",\"max_records\":5,\"timeout\":0,\"format\":\"json\"}"
+                                .getBytes(UTF_8)),
                 FuzzInput.of(1, ("{\"receipts\":[\"" + receipt + "\"]}").getBytes(UTF_8)),
                 FuzzInput.of(2, receipt.getBytes(UTF_8)));
     }
@@ -30,7 +33,8 @@ public final class QueueBodyFuzzer implements FuzzTarget {
             switch (in.index(3)) {
                 case 0 -> assertThat(QueueBodies.receive(in.rest()).options().maxRecords()).isBetween(1,
                         ReadOptions.MAX_RECORDS);
-                case 1 -> assertThat(QueueBodies.receipts(in.rest(), GROUP)).allMatch(each -> each.offset() >= 0);
+                case 1 ->
+                    assertThat(QueueBodies.receipts(in.rest(), GROUP)).allMatch(each -> each.offset() >= 0);
                 default -> {
                     return acceptsReceipt(new String(in.rest(), UTF_8));
                 }

@@ -1,18 +1,18 @@
 package io.tidemark.broker.rest.write;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.broker.rest.call.RestError;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
 import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tidemark.replication.record.RecordBatch;
-import io.tidemark.broker.rest.call.RestError;
 import org.apache.kafka.common.utils.Utils;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The bodies of writes by v2 and v3: a value is stored as another parser reads it, and fits the size that is reserved. */
 public final class WriteBodyFuzzer implements FuzzTarget {
@@ -21,7 +21,8 @@ public final class WriteBodyFuzzer implements FuzzTarget {
 
     @Override
     public List<byte[]> validInputs() {
-        return List.of(input(0, "{\"records\":[{\"key\":-1.50e3,\"value\":{\"a\":[true,\"\\\"\"]},\"partition\":1}]}"),
+        return List.of(input(0,
+                "{\"records\":[{\"key\":-1.50e3,\"value\":{\"a\":[true,\"\\\"\"]},\"partition\":1}]}"),
                 input(1, "{\"records\":[{\"value\":\"\\ud83d\\ude00 ä\",\"headers\":[{\"key\":\"h\",\"value\":\"AA==\"}]}]}"),
                 input(2, "{\"records\":[{\"key\":\"\\/w==\",\"value\":null}]}"),
                 input(3, "{\"records\":[{\"key\":1,\"value\":2}],\"key_schema\":\"\\\"int\\\"\",\"value_schema_id\":7}"),
@@ -40,7 +41,8 @@ public final class WriteBodyFuzzer implements FuzzTarget {
         byte[] body = in.rest();
         try {
             List<SubmittedRecord> records = format.equals("v3") ? new V3Body("t").read(body)
-                    : new V2Body("application/vnd.kafka." + format + ".v2+json", "t", SubmittedRecord.ANY_PARTITION)
+                    : new V2Body("application/vnd.kafka." + format + ".v2+json", "t",
+                            SubmittedRecord.ANY_PARTITION)
                             .read(body);
             if (SubmittedRecord.schemasOf(records).isEmpty())
                 check(format, body, records);
@@ -56,10 +58,12 @@ public final class WriteBodyFuzzer implements FuzzTarget {
             OutgoingRecord record = records.get(i).encode(i, Map.of(), 0);
             PartitionWrite write = new PartitionWrite();
             write.add(record);
-            assertThat(write.nextBatch().sizeInBytes()).isLessThanOrEqualTo(RecordBatch.HEADER_BYTES + record.maxBytes);
+            assertThat(write.nextBatch().sizeInBytes())
+                    .isLessThanOrEqualTo(RecordBatch.HEADER_BYTES + record.maxBytes);
             if (record.value == null || format.equals("v3"))
                 continue;
-            JsonNode sent = MAPPER.readTree(new String(body, UTF_8).replaceFirst("^\uFEFF", "")).path("records").path(i)
+            JsonNode sent = MAPPER.readTree(new String(body, UTF_8).replaceFirst("^\uFEFF", ""))
+                    .path("records").path(i)
                     .path("value");
             String stored = new String(Utils.toArray(record.value), UTF_8);
             if (format.equals("json"))

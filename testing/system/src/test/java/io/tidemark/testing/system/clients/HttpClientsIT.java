@@ -1,18 +1,19 @@
 package io.tidemark.testing.system.clients;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.testing.cluster.Command;
-import java.nio.file.Files;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.InProcessCommand;
-import java.util.List;
-import io.tidemark.testing.cluster.install.NotInstalled;
-import java.nio.file.Path;
 import io.tidemark.testing.cluster.ServerCluster;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.opentest4j.TestAbortedException;
 import io.tidemark.testing.cluster.TidemarkCluster;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.tidemark.testing.cluster.install.NotInstalled;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Tests curl, npm's eventsource and a client generated from the OpenAPI file on three nodes behind a round-robin proxy, with
@@ -28,7 +29,8 @@ class HttpClientsIT {
 
     @Test
     void eachClientWorksWhicheverNodeGetsItsRequest() throws Exception {
-        ForeignClients clients = new ForeignClients(DISTRIBUTION, ROOT.resolve("testing/system/src/test/clients"),
+        ForeignClients clients = new ForeignClients(DISTRIBUTION,
+                ROOT.resolve("testing/system/src/test/clients"),
                 Files.createDirectories(DISTRIBUTION.resolveSibling("clients")));
         try {
             exchange(clients.httpClients(), Command.in(directory, clients.debian().program("kcat"))
@@ -40,10 +42,12 @@ class HttpClientsIT {
 
     private void exchange(Command program, Command kcat) throws Exception {
         List<Integer> ports = FreePorts.take(NODES);
-        try (ServerCluster cluster = TidemarkCluster.create(directory, node -> directory.resolve("data-" + node),
+        try (ServerCluster cluster = TidemarkCluster.create(directory,
+                node -> directory.resolve("data-" + node),
                 DISTRIBUTION.resolve("bin/tidemark"), NODES,
                 node -> TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS
-                        + "http.records.enable=true\nhttp.listener=http://127.0.0.1:" + ports.get(node - 1) + "\n")) {
+                        + "http.records.enable=true\nhttp.listener=http://127.0.0.1:" + ports.get(node - 1)
+                        + "\n")) {
             cluster.startAll();
             run(cluster, "topics", "create", "jobs", "--partitions", "3");
             run(cluster, "configs", "set", "--group", "jobs", "share.auto.offset.reset=earliest");
@@ -52,8 +56,10 @@ class HttpClientsIT {
 
             program.with("jobs").with(ports.stream().map(String::valueOf).toList()).output();
 
-            assertThat(onTopic.with("-C", "-e", "-q", "-f", "%p %k=%s\\n").output().lines()).containsExactlyInAnyOrder(
-                    "0 =native", "0 =12345678901234567890.10", "0 =while away", "1 v3=one", "2 v3=two");
+            assertThat(onTopic.with("-C", "-e", "-q", "-f", "%p %k=%s\\n").output().lines())
+                    .containsExactlyInAnyOrder(
+                            "0 =native", "0 =12345678901234567890.10", "0 =while away", "1 v3=one",
+                            "2 v3=two");
         }
     }
 

@@ -102,6 +102,7 @@ public final class HttpWritesPart implements Part {
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The stored records are counted afterwards.
     private static void produce(TidemarkCluster cluster, String topic, String value, int recordsPerBatch) {
         byte[] bytes = value.getBytes(US_ASCII);
         try (Producer<byte[], byte[]> producer = new KafkaProducer<>(

@@ -25,13 +25,19 @@ final class BodyBuffer {
     private int length;
     private long countedBytes;
     private long reservedBytes;
+    private int expectedBytes;
 
     BodyBuffer(MemoryBudget budget) {
         this.budget = budget;
     }
 
-    /** Leaves a part of the budget to others: a half while a request is read, and a quarter for its reply. */
-    void reserveForOthers(boolean isForRecords) {
+    /**
+     * Prepares for a request. One for records leaves half of the budget to others, and its reply a quarter.
+     *
+     * @param declaredBytes 0 if the request does not tell
+     */
+    void expect(int declaredBytes, boolean isForRecords) {
+        expectedBytes = declaredBytes;
         reservedBytes = isForRecords ? budget.limitBytes() / 2 : 0;
     }
 
@@ -44,9 +50,17 @@ final class BodyBuffer {
             throw HttpRefusal.noMemory();
         count(heapBytes);
         if (end > bytes.length)
-            bytes = Arrays.copyOf(bytes, Math.clamp(2L * bytes.length, end, HttpLimits.MAX_BODY_BYTES));
+            bytes = Arrays.copyOf(bytes, capacityFor(end));
         content.readBytes(bytes, length, end - length);
         length = end;
+    }
+
+    /** Halves the expected length as often as possible, so that the last array fits the body exactly. */
+    private int capacityFor(int end) {
+        int capacity = expectedBytes >= end ? expectedBytes : HttpLimits.MAX_BODY_BYTES;
+        while (capacity / 2 >= end)
+            capacity = Math.ceilDiv(capacity, 2);
+        return capacity;
     }
 
     /**

@@ -156,7 +156,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void onAdmitted(HttpRequest request, AdmittedRequest admitted) {
         try {
-            countRecords(admitted instanceof AdmittedRequest.OfRecords);
+            boolean asksForRecords = admitted instanceof AdmittedRequest.OfRecords;
+            countRecords(asksForRecords);
+            body.expect(HttpUtil.getContentLength(request, 0), asksForRecords);
             if (isReceived)
                 call(admitted);
             else
@@ -170,7 +172,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (asksForRecords && !isForRecords)
             server.useForRecords();
         isForRecords |= asksForRecords;
-        body.reserveForOthers(asksForRecords);
     }
 
     private void receive(HttpRequest request, AdmittedRequest admitted) {

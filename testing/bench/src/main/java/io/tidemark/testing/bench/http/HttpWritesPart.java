@@ -40,11 +40,17 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public final class HttpWritesPart implements Part {
     private static final int NODES = 3;
     private static final int PARTITIONS = 12;
-    private static final int CONNECTIONS = 9;
     private static final int BATCH_BYTES = 100_000;
     private static final int BATCHES = Integer.getInteger("batches", 1_800);
     private static final int ROUNDS = Integer.getInteger("rounds", 4);
     private static final int WARM_UP_ROUNDS = Integer.getInteger("warm.rounds", 3);
+
+    /** How many requests are in flight, and how many of the producer's batches each holds. */
+    private record HttpLoad(int connections, int batchesPerRequest) {}
+
+    /** As much in flight as the producer has: five requests to each node, with a batch for each of its partitions. */
+    private static final HttpLoad LIKE_PRODUCER = new HttpLoad(5 * NODES, PARTITIONS / NODES);
+    private static final HttpLoad SMALL_REQUESTS = new HttpLoad(3 * NODES, 1);
 
     /** Writes {@link #BATCHES} batches of a value to a topic. */
     private interface TopicWriter {
@@ -60,8 +66,9 @@ public final class HttpWritesPart implements Part {
                         + "http.records.enable=true\nhttp.listener=http://127.0.0.1:" + ports.get(node - 1)
                         + "\n")) {
             cluster.startAll();
-            compare("json_100b", value(100), cluster, ports, figures);
-            compare("json_1k", value(1_000), cluster, ports, figures);
+            compare("json_100b", value(100), LIKE_PRODUCER, cluster, ports, figures);
+            compare("json_1k", value(1_000), LIKE_PRODUCER, cluster, ports, figures);
+            compare("json_1k_small_requests", value(1_000), SMALL_REQUESTS, cluster, ports, figures);
         }
     }
 
@@ -74,11 +81,11 @@ public final class HttpWritesPart implements Part {
         return "{" + fields + "\"id\":\"" + "7".repeat(bytes - fields.length() - 9) + "\"}";
     }
 
-    private static void compare(String name, String value, TidemarkCluster cluster, List<Integer> ports,
+    private static void compare(String name, String value, HttpLoad load, TidemarkCluster cluster, List<Integer> ports,
             Figures figures) throws Exception {
         int records = BATCH_BYTES / value.length();
         List<ClusterComparison.Pair<Double>> rounds = ClusterComparison.inTurns(WARM_UP_ROUNDS + ROUNDS,
-                () -> mbPerS(cluster, records, topic -> post(ports, topic, value, records)),
+                () -> mbPerS(cluster, records, topic -> post(ports, topic, value, records, load)),
                 () -> mbPerS(cluster, records, topic -> produce(cluster, topic, value, records)));
         figures.put(name + "_mb_per_s", "producer", rounds.stream().skip(WARM_UP_ROUNDS).toList(),
                 each -> each);
@@ -113,16 +120,16 @@ public final class HttpWritesPart implements Part {
         }
     }
 
-    private static void post(List<Integer> ports, String topic, String value, int records) throws Exception {
+    private static void post(List<Integer> ports, String topic, String value, int recordsPerBatch, HttpLoad load) throws Exception {
         String body = "{\"records\":["
-                + String.join(",", Collections.nCopies(records, "{\"value\":" + value + "}")) + "]}";
+                + String.join(",", Collections.nCopies(recordsPerBatch * load.batchesPerRequest(), "{\"value\":" + value + "}")) + "]}";
         byte[] request = ("POST /topics/" + topic + " HTTP/1.1\r\nHost: localhost\r\n"
                 + "Content-Type: application/vnd.kafka.json.v2+json\r\nContent-Length: " + body.length()
                 + "\r\n\r\n"
                 + body).getBytes(US_ASCII);
-        AtomicInteger left = new AtomicInteger(BATCHES);
-        try (ExecutorService clients = Executors.newFixedThreadPool(CONNECTIONS)) {
-            for (Future<Boolean> each : clients.invokeAll(IntStream.range(0, CONNECTIONS)
+        AtomicInteger left = new AtomicInteger(BATCHES / load.batchesPerRequest());
+        try (ExecutorService clients = Executors.newFixedThreadPool(load.connections())) {
+            for (Future<Boolean> each : clients.invokeAll(IntStream.range(0, load.connections())
                     .<Callable<Boolean>>mapToObj(i -> () -> post(ports.get(i % NODES), request, left))
                     .toList()))
                 each.get();

@@ -1,5 +1,7 @@
 package io.tidemark.broker.rest.call;
 
+import com.fasterxml.jackson.core.JsonFactory;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.tidemark.broker.http.HttpReply;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonReplies {
     public static final String JSON = "application/json";
     public static final int OK = 200;
+    static final JsonFactory FACTORY = new JsonFactory();
     private static final String V2_JSON = "application/vnd.kafka.v2+json";
     private static final String CONTENT_TYPE = "Content-Type";
 
@@ -72,7 +75,7 @@ public final class JsonReplies {
     /** Returns a content, which ends with a line break. */
     public static ByteBuffer bytes(JsonContent content) {
         ByteArrayBuilder out = new ByteArrayBuilder();
-        try (JsonGenerator json = JsonBody.FACTORY.createGenerator(out)) {
+        try (JsonGenerator json = FACTORY.createGenerator(out)) {
             json.setRootValueSeparator(null);
             content.writeTo(json);
             json.writeRaw('\n');

@@ -27,7 +27,7 @@ public record JsonSlice(byte[] body, int start, int end, boolean hasEscapes) {
             throw RestError.invalid("a string is expected.");
         if (!hasEscapes)
             return ByteBuffer.wrap(body, start + 1, end - start - 2);
-        try (JsonParser parser = JsonBody.FACTORY.createParser(body, start, end - start)) {
+        try (JsonParser parser = JsonReplies.FACTORY.createParser(body, start, end - start)) {
             parser.nextToken();
             return StandardCharsets.UTF_8.newEncoder().encode(
                     CharBuffer.wrap(parser.getTextCharacters(), parser.getTextOffset(),

@@ -3,7 +3,6 @@ package io.tidemark.broker.rest.queue;
 import io.tidemark.broker.rest.call.JsonBody;
 import io.tidemark.broker.rest.read.FieldFormat;
 import io.tidemark.broker.rest.read.ReadOptions;
-import java.io.IOException;
 import java.util.List;
 
 /** Reads the bodies of the routes for queues. */
@@ -19,7 +18,7 @@ final class QueueBodies {
         return JsonBody.readOne(body, QueueBodies::receive);
     }
 
-    private static ReceiveRequest receive(JsonBody json) throws IOException {
+    private static ReceiveRequest receive(JsonBody json) {
         String topic = null;
         int maxRecords = 1;
         int maxBytes = ReadOptions.MAX_BYTES;

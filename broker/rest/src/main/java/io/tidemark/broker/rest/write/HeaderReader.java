@@ -2,7 +2,6 @@ package io.tidemark.broker.rest.write;
 
 import io.tidemark.broker.rest.call.JsonBody;
 import io.tidemark.broker.rest.call.RestError;
-import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
@@ -15,11 +14,11 @@ final class HeaderReader {
     private int count;
 
     /** Reads an array of headers. Their name is called {@code name} in v3, and {@code key} by other proxies of v2. */
-    List<Header> read(JsonBody json) throws IOException {
+    List<Header> read(JsonBody json) {
         return json.array(MAX_PER_REQUEST, this::header);
     }
 
-    private Header header(JsonBody json) throws IOException {
+    private Header header(JsonBody json) {
         if (++count > MAX_PER_REQUEST)
             throw RestError.tooLarge("A request may have at most " + MAX_PER_REQUEST + " record headers.");
         String name = null;
@@ -36,7 +35,7 @@ final class HeaderReader {
         return new RecordHeader(name, value);
     }
 
-    private static byte[] base64(JsonBody json) throws IOException {
+    private static byte[] base64(JsonBody json) {
         try {
             return Base64.getDecoder().decode(json.text());
         } catch (IllegalArgumentException _) {

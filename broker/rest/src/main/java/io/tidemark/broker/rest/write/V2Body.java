@@ -6,7 +6,6 @@ import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.common.schema.SchemaType;
 import io.tidemark.replication.record.RecordBatch;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -105,7 +104,7 @@ final class V2Body {
         return submitted;
     }
 
-    private List<RawRecord> request(JsonBody json) throws IOException {
+    private List<RawRecord> request(JsonBody json) {
         List<RawRecord> records = null;
         while (json.nextField()) {
             switch (json.fieldName()) {
@@ -125,7 +124,7 @@ final class V2Body {
         return records == null ? List.of() : records;
     }
 
-    private RawRecord record(JsonBody json) throws IOException {
+    private RawRecord record(JsonBody json) {
         int partition = partitionOfPath;
         JsonSlice key = null;
         JsonSlice value = null;

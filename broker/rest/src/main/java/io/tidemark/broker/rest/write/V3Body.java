@@ -5,7 +5,6 @@ import io.tidemark.broker.rest.call.JsonSlice;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.common.schema.SchemaType;
 import io.tidemark.replication.record.RecordBatch;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -27,7 +26,7 @@ final class V3Body {
         return JsonBody.readAll(body, SubmittedRecord.MAX_PER_REQUEST, this::record);
     }
 
-    private SubmittedRecord record(JsonBody json) throws IOException {
+    private SubmittedRecord record(JsonBody json) {
         int partition = SubmittedRecord.ANY_PARTITION;
         long timestampMs = RecordBatch.NO_TIMESTAMP;
         SubmittedField key = null;
@@ -46,7 +45,7 @@ final class V3Body {
         return new SubmittedRecord(partition, timestampMs, key, value, ofRecord);
     }
 
-    private static long timestampMs(JsonBody json) throws IOException {
+    private static long timestampMs(JsonBody json) {
         try {
             long ms = Instant.parse(json.text()).toEpochMilli();
             if (ms >= 0)
@@ -71,7 +70,7 @@ final class V3Body {
         }
 
         @Nullable
-        SubmittedField read(JsonBody json) throws IOException {
+        SubmittedField read(JsonBody json) {
             JsonSlice data = null;
             for (json.object(); json.nextField();) {
                 switch (json.fieldName()) {

@@ -1,5 +1,8 @@
 package io.tidemark.broker.rest.write;
 
+import com.fasterxml.jackson.core.JsonFactory;
+
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +20,8 @@ import org.apache.kafka.common.utils.Utils;
 /** The bodies of writes by v2 and v3: a value is stored as another parser reads it, and fits the size that is reserved. */
 public final class WriteBodyFuzzer implements FuzzTarget {
     private static final List<String> FORMATS = List.of("json", "text", "binary", "avro", "v3");
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
+.streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build()).build());
 
     @Override
     public List<byte[]> validInputs() {

@@ -151,6 +151,14 @@ public final class ShareKeys implements FeatureKeys {
     public static final ConfigKey<Integer> SHARE_RELEASE_BACKOFF_MAX_MS = OF_GROUP
             .ms("share.release.backoff.max.ms", 60_000)
             .atLeast(0).served().doc("The maximum backoff.");
+    public static final ConfigKey<Integer> SHARE_PARTITION_MAX_BACKOFF_RECORDS = OF_GROUP
+            .count("share.partition.max.backoff.records", 10_000).between(0, 16_000).served().own()
+            .doc("How many records of one partition may wait for a retry without counting towards "
+                    + "`share.partition.max.record.locks`. Both together allow at most 18,000 records.");
+    public static final ConfigKey<String> SHARE_ORDERING = OF_GROUP.text("share.ordering", "none")
+            .oneOf("none", "key").served().own()
+            .doc("With `key`, a record is delivered only when all earlier records of its key in the partition are "
+                    + "accepted or given up.");
     public static final ConfigKey<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME = OF_GROUP
             .text("errors.deadletterqueue.topic.name", "")
             .matching("a topic's name that does not begin with __", name -> !name.startsWith("__")).served()

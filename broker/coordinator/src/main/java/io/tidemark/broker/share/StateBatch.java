@@ -5,5 +5,18 @@ package io.tidemark.broker.share;
  *
  * @param lastOffset inclusive
  * @param deliveryCount how often the records were delivered
+ * @param retryAtMs when the pause before their next delivery ends, on the wall clock of the leader that began it; or
+ *     {@link #NO_PAUSE}
  */
-public record StateBatch(long firstOffset, long lastOffset, DeliveryState state, int deliveryCount) {}
+public record StateBatch(long firstOffset, long lastOffset, DeliveryState state, int deliveryCount, long retryAtMs) {
+    public static final long NO_PAUSE = 0;
+
+    public StateBatch(long firstOffset, long lastOffset, DeliveryState state, int deliveryCount) {
+        this(firstOffset, lastOffset, state, deliveryCount, NO_PAUSE);
+    }
+
+    /** Returns the same state for other offsets. */
+    public StateBatch withOffsets(long first, long last) {
+        return new StateBatch(first, last, state, deliveryCount, retryAtMs);
+    }
+}

@@ -1,5 +1,6 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.replication.record.MemoryFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.tidemark.common.port.Clock;
@@ -154,6 +155,8 @@ final class WaitingResponses {
 
     /** Sends or loads a piece of the first part; returns how much of the turn's {@link #PIECE_BYTES} that has used. */
     private int send(LogRegion records) throws IOException {
+        if (records.openFile() instanceof MemoryFile)
+            return copy(records);
         CachedPages pages = records.file().pages();
         boolean isBackfill = pages != null && pages.isBeforeLoaded(records.position())
                 && !connection.isBroker();
@@ -169,6 +172,15 @@ final class WaitingResponses {
                     channel.voidPromise());
         }
         return isBackfill ? count : PIECE_BYTES / FILE_PIECES_PER_TURN;
+    }
+
+    /** Sends a piece of records that are in no file of the kernel. */
+    private int copy(LogRegion records) throws IOException {
+        int count = Math.min(PIECE_BYTES, records.bytes() - done);
+        ByteBuf piece = channel.alloc().directBuffer(count, count);
+        read(records, piece);
+        writeUnlessEmpty(piece);
+        return count;
     }
 
     /** Gathers the next parts in one buffer. If each had its own, Netty would copy them together for the engine. */

@@ -94,6 +94,13 @@ public final class BatchRewrite {
         return header;
     }
 
+    /** Adapts a header that was copied from another batch to some of that one's records, which follow it uncompressed. */
+    public static void describeUncompressed(ByteBuffer bytes, int count) {
+        RecordBatch batch = new RecordBatch().wrap(bytes, 0);
+        batch.describeRecords(count, CompressionType.NONE.id, batch.baseTimestamp(),
+                batch.deleteHorizonMs() != RecordBatch.NO_TIMESTAMP, batch.maxTimestamp());
+    }
+
     private DataOutputStream compressor() {
         return new DataOutputStream(codec.wrapForOutput(result, RecordBatch.MAGIC));
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore.ReadResult;
@@ -25,7 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class ReadShareGroupStateApi
         extends
             ShareStateApi<ReadShareGroupStateRequestData, ReadShareGroupStateResponseData, ReadResult> {
-    /** The most batches in a response, unless a single partition has more; each has 20 bytes. */
+    /** The most batches in a response, unless a single partition has more; each has 20 bytes, or 31 with a pause. */
     static final int MAX_BATCHES = 20_000;
 
     ReadShareGroupStateApi(ShareCoordinators coordinators) {
@@ -68,9 +69,9 @@ final class ReadShareGroupStateApi
                 batches.addAndGet(state.batches().size());
                 result.setStateEpoch(state.stateEpoch()).setStartOffset(state.startOffset())
                         .setStateBatches(state.batches().stream()
-                                .map(each -> new StateBatch().setFirstOffset(each.firstOffset())
+                                .map(each -> RetryTime.add(each.retryAtMs(), new StateBatch().setFirstOffset(each.firstOffset())
                                         .setLastOffset(each.lastOffset()).setDeliveryState(each.state().id())
-                                        .setDeliveryCount((short) each.deliveryCount()))
+                                        .setDeliveryCount((short) each.deliveryCount())))
                                 .toList());
             }
         }

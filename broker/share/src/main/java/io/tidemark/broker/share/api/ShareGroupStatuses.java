@@ -1,5 +1,7 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.common.status.BlockedKeyStatus;
+import io.tidemark.broker.share.order.BlockedKey;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
@@ -55,8 +57,15 @@ record ShareGroupStatuses(SharePartitions partitions) {
             ShareGroupStatus.Builder group = rest.getShareGroupsBuilder(i);
             int hidden = result.getShareGroups(i).getPartitionsCount() - group.getPartitionsCount();
             group.setPartitionCount(group.getPartitionCount() - hidden);
+            group.getPartitionsBuilderList().forEach(each -> hideKeys(each, visible.client()));
         }
         return rest.build();
+    }
+
+    /** A key is part of a record, so it needs Read on the topic. */
+    private static void hideKeys(SharePartitionStatus.Builder partition, ClientAccess client) {
+        if (partition.getBlockedKeysCount() > 0 && !client.may(AclOperation.READ, ResourceType.TOPIC, partition.getTopic()))
+            partition.getBlockedKeysBuilderList().forEach(each -> each.clearKey().clearKeyBytes());
     }
 
     private void describe(OperationCall<List<String>> call) {
@@ -93,11 +102,19 @@ record ShareGroupStatuses(SharePartitions partitions) {
         SharePartitionStatus.Builder status = SharePartitionStatus.newBuilder().setTopic(partition.topic())
                 .setPartition(partition.partition()).setStartOffset(summary.startOffset())
                 .setEndOffset(summary.endOffset()).setAcquired(summary.count(Phase.ACQUIRED))
-                .setAvailable(summary.count(Phase.AVAILABLE))
+                .setAvailable(summary.count(Phase.AVAILABLE) + summary.count(Phase.BACKING_OFF))
                 .setAcknowledged(summary.count(Phase.ACKNOWLEDGED))
                 .setArchiving(summary.count(Phase.ARCHIVING)).setArchived(summary.count(Phase.ARCHIVED))
-                .setBackingOff(summary.backingOff()).addAllDeliveries(summary.deliveries());
+                .setBackingOff(summary.backlog().backingOff()).setBlocked(summary.backlog().blocked()).setFull(summary.backlog().isFull()).addAllDeliveries(summary.deliveries());
         summary.oldestMs().ifPresent(status::setOldestAcquisitionMs);
+        summary.blockedKeys().forEach(each -> status.addBlockedKeys(toStatus(each)));
         return status.build();
+    }
+
+    private static BlockedKeyStatus.Builder toStatus(InFlightSummary.KeyWait wait) {
+        BlockedKeyStatus.Builder status = BlockedKeyStatus.newBuilder().setOffset(wait.key().offset())
+                .setWaiting(wait.key().waiting()).setDeliveries(wait.deliveryCount()).setWaitedMs(wait.waitedMs());
+        BlockedKey.Name name = wait.key().name();
+        return name == null ? status : status.setKey(name.prefix()).setKeyBytes(name.keyBytes());
     }
 }

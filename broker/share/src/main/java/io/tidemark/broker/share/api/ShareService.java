@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.coordinator.CoordinatorTopic;
 import io.tidemark.broker.operation.NodeOperation;
@@ -34,6 +35,7 @@ public final class ShareService implements BrokerService {
     private final ShareCoordinators coordinators;
     private final ShareStateStore states;
     private final DeadLetterWriter deadLetters;
+    private final Decoders decoders;
     private final SharePartitions partitions;
     private final ShareSessions sessions;
 
@@ -54,8 +56,9 @@ public final class ShareService implements BrokerService {
         deadLetters = new DeadLetterWriter(context.metadataShard(), context.images(), context.replicas(),
                 context.topics(), context.peers().get(), context.clock(), context.io());
         MemoryBudget ofSessions = context.budgets().of(StateKind.SESSIONS);
+        decoders = Decoders.of(config, context.io());
         partitions = new SharePartitions(context.replicas(), context.images(), context.clock(),
-                context.randomness(), states, deadLetters, ofSessions);
+                context.randomness(), states, deadLetters, ofSessions, decoders);
         sessions = new ShareSessions(partitions, config.get(ShareKeys.GROUP_SHARE_MAX_SHARE_SESSIONS),
                 ofSessions);
     }
@@ -96,7 +99,7 @@ public final class ShareService implements BrokerService {
 
     @Override
     public List<MetricSource> metrics() {
-        return List.of(deadLetters.metrics(), sessions);
+        return List.of(deadLetters.metrics(), sessions, partitions.metrics(), decoders);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateBatch;
@@ -57,7 +58,7 @@ final class WriteShareGroupStateApi
                 data.deliveryCompleteCount(),
                 data.stateBatches().stream()
                         .map(each -> new StateBatch(each.firstOffset(), each.lastOffset(),
-                                DeliveryState.of(each.deliveryState()), each.deliveryCount()))
+                                DeliveryState.of(each.deliveryState()), each.deliveryCount(), RetryTime.read(each)))
                         .toList(),
                 StartRewind.read(data));
     }

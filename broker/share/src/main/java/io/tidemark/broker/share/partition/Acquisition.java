@@ -11,4 +11,8 @@ package io.tidemark.broker.share.partition;
  * @param allowsLastDelivery whether the session is known to hold no records; see {@link SessionHoldings}
  */
 record Acquisition(long session, int maxRecords, boolean isStrict, int batchSize, boolean isFirst,
-        boolean allowsLastDelivery) {}
+        boolean allowsLastDelivery) {
+    Acquisition strict() {
+        return new Acquisition(session, maxRecords, true, batchSize, isFirst, allowsLastDelivery);
+    }
+}

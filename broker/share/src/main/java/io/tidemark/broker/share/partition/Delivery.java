@@ -49,8 +49,8 @@ final class Delivery {
         return Math.max(MIN_FAILURES, Math.ceilDiv(deliveryLimit, 2));
     }
 
-    /** Adds as many of some available records as may come with the earlier ones. */
-    void offer(RecordRun run) {
+    /** Adds as many of some available records as may come with the earlier ones; returns whether any. */
+    boolean offer(RecordRun run) {
         int failures = run.condition().deliveryCount();
         boolean isSuspect = isSuspect(failures, deliveryLimit);
         if (isSuspect && runs.isEmpty() && wish.isFirst()
@@ -62,9 +62,18 @@ final class Delivery {
         }
         long taken = Math.min(run.count(), maxCount - count);
         if (taken <= 0)
-            return;
-        runs.add(run.part(run.first(), run.first() + taken - 1));
+            return false;
         count += taken;
+        RecordRun added = run.atMost(taken);
+        if (!runs.isEmpty() && continues(runs.getLast(), added))
+            added = added.part(runs.removeLast().first(), added.last());
+        runs.add(added);
+        return true;
+    }
+
+    /** Whether both would be in one range of the response anyway. */
+    private boolean continues(RecordRun before, RecordRun next) {
+        return before.last() + 1 == next.first() && before.isLike(next) && before.count() < wish.batchSize();
     }
 
     /** Halves the first delivery for each failure from the threshold on. The last delivery has a single record. */

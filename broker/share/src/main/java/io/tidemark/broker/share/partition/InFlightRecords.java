@@ -1,5 +1,8 @@
 package io.tidemark.broker.share.partition;
 
+import java.util.SequencedCollection;
+import java.util.Collection;
+import io.tidemark.common.port.Clock;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
@@ -21,11 +24,17 @@ import org.apache.kafka.common.protocol.Errors;
  *      +--release, expiry-+  +--------> ARCHIVING --written to the dead-letter topic--> ARCHIVED
  * </pre>
  *
- * <p>Its size is limited by {@link DeliveryRules#maxInFlight}: the records that are decided in between are few runs.
+ * <p>A released record may be BACKING_OFF before it is available again. {@link RecordAdmission} decides which available records
+ * are ready for delivery, and limits the undecided ones. Those that are decided in between are few runs.
  */
 final class InFlightRecords {
+    /** Beyond so many runs, it no longer notes how records were decided, so that decided neighbours are one run. */
+    static final int MAX_DETAILED_RUNS = 1_000;
+
     private final RecordRuns runs = new RecordRuns();
+    private final Clock clock;
     private final Randomness randomness;
+    private final RecordAdmission admission;
     private long startOffset;
     private long endOffset;
 
@@ -35,21 +44,36 @@ final class InFlightRecords {
     /** Whether the start offset has gone back since the last update. */
     private boolean isRewound;
 
-    /** @param randomness spreads the redelivery of released records */
-    InFlightRecords(ShareState state, int deliveryLimit, Randomness randomness) {
-        this.randomness = randomness;
+    InFlightRecords(ShareState state, DeliveryRules rules, SharePartition.Ports ports) {
+        clock = ports.clock();
+        randomness = ports.randomness();
         startOffset = state.startOffset();
         endOffset = startOffset;
-        for (StateBatch each : state.batches()) {
-            if (each.lastOffset() < endOffset)
-                continue;
-            long first = Math.max(each.firstOffset(), endOffset);
-            extendTo(first);
-            runs.put(new RecordRun(first, each.lastOffset(),
-                    RecordCondition.of(each, deliveryLimit), true));
-            endOffset = each.lastOffset() + 1;
-        }
+        state.batches().forEach(each -> load(each, rules));
         advanceStart();
+        admission = new RecordAdmission(this, runs, ports.budget());
+        admission.restart(rules.isOrdered());
+    }
+
+    private void load(StateBatch stored, DeliveryRules rules) {
+        if (stored.lastOffset() < endOffset)
+            return;
+        long first = Math.max(stored.firstOffset(), endOffset);
+        extendTo(first, false);
+        RecordCondition condition = RecordCondition.of(stored, rules.deliveryLimit());
+        if (condition.phase() == Phase.AVAILABLE)
+            condition = condition.released(clock.monotonicMs(), rules.backoff().remainingMs(stored, clock.wallMs()));
+        runs.put(new RecordRun(first, stored.lastOffset(), condition, true, false));
+        endOffset = stored.lastOffset() + 1;
+    }
+
+    RecordAdmission admission() {
+        return admission;
+    }
+
+    /** The first record that may still be delivered. */
+    long startOffset() {
+        return startOffset;
     }
 
     /** The offset after the last record that was read. */
@@ -66,57 +90,66 @@ final class InFlightRecords {
         return changes;
     }
 
+    /** Causes a write although no record has changed. */
+    void requireWrite() {
+        changes++;
+    }
+
     // ---- what to read
 
+    /** Returns the records that can be delivered, in order; a view. */
+    SequencedCollection<RecordRun> ready() {
+        return runs.ready();
+    }
+
+    long readyCount() {
+        return runs.readyCount();
+    }
+
+    /** Returns the first offset, from one on, that is not decided. */
+    long nextUndecided(long offset) {
+        return runs.skip(Math.max(offset, startOffset), run -> run.condition().isFinal());
+    }
+
     /** Returns the first offset at which there may be a record to deliver now; empty if it has to wait. */
-    OptionalLong nextReadable(long nowMs, DeliveryRules rules) {
-        long undecided = 0;
-        for (RecordRun run : runs.all()) {
-            if (run.condition().isReady(nowMs))
-                return OptionalLong.of(run.first());
-            undecided += run.condition().isFinal() ? 0 : run.count();
-        }
-        return undecided < rules.maxInFlight() ? OptionalLong.of(endOffset) : OptionalLong.empty();
+    OptionalLong nextReadable(DeliveryRules rules) {
+        return ready().isEmpty() ? admission.next(rules) : OptionalLong.of(ready().getFirst().first());
     }
 
     /** Returns the offset after the first records that could be delivered now, if the log has enough new ones. */
-    long endOfReady(int count, long nowMs) {
+    long endOfReady(int count) {
         long missing = count;
-        for (RecordRun run : runs.all()) {
-            if (!run.condition().isReady(nowMs))
-                continue;
-            if (missing <= run.count())
-                return run.first() + missing;
+        for (RecordRun run : ready()) {
+            // The ready records of an ordered group lie far apart.
+            if (missing <= run.count() || admission.isOrdered())
+                return run.atMost(missing).last() + 1;
             missing -= run.count();
         }
         return endOffset + missing;
     }
 
-    /** Whether the available record at an offset has only one delivery left. */
-    boolean isLastChance(long offset, DeliveryRules rules) {
-        return offset < endOffset && runs.within(offset, offset).stream()
-                .anyMatch(
-                        run -> Delivery.isLastChance(run.condition().deliveryCount(), rules.deliveryLimit()));
+    /** Whether the next record to deliver has only one delivery left. */
+    boolean isLastChanceNext(DeliveryRules rules) {
+        return !ready().isEmpty()
+                && Delivery.isLastChance(ready().getFirst().condition().deliveryCount(), rules.deliveryLimit());
     }
 
-    SessionHoldings holdings(long session, long nowMs, DeliveryRules rules) {
-        List<RecordCondition> held = runs.all().stream().map(RecordRun::condition)
-                .filter(each -> each.owner() == session).toList();
+    SessionHoldings holdings(long session, DeliveryRules rules) {
+        List<RecordRun> held = heldBy(session);
         return new SessionHoldings(!held.isEmpty(),
                 held.stream().anyMatch(
-                        each -> Delivery.isLastChance(each.deliveryCount() - 1, rules.deliveryLimit())),
-                isLastChance(nextReadable(nowMs, rules).orElse(endOffset), rules));
+                        each -> Delivery.isLastChance(each.condition().deliveryCount() - 1, rules.deliveryLimit())),
+                isLastChanceNext(rules));
     }
 
-    private long undecided() {
-        return runs.all().stream().filter(each -> !each.condition().isFinal()).mapToLong(RecordRun::count)
-                .sum();
+    private List<RecordRun> heldBy(long session) {
+        return runs.acquired().stream().filter(each -> each.condition().owner() == session).toList();
     }
 
     // ---- giving out
 
     /**
-     * Gives out records.
+     * Gives out records of whole batches. In an unordered group, that admits those that were not read before.
      *
      * @param from the offset at which the read began
      * @param read what was read, in order; what is missing in between does not exist any more
@@ -124,7 +157,7 @@ final class InFlightRecords {
     List<AcquiredRange> acquire(Acquisition wish, long from, List<ReadBatch> read, long nowMs,
             DeliveryRules rules) {
         Delivery delivery = new Delivery(wish, rules.deliveryLimit());
-        long room = rules.maxInFlight() - undecided();
+        long room = admission.isOrdered() ? 0 : admission.room(rules);
         long position = Math.max(from, startOffset);
         for (ReadBatch batch : read) {
             if (delivery.isFull() || (room <= 0 && position >= endOffset))
@@ -132,17 +165,15 @@ final class InFlightRecords {
             long last = lastToRead(batch, room, wish.isStrict());
             if (batch.isDeliverable())
                 room -= Math.max(0, last + 1 - Math.max(batch.first(), endOffset));
-            extendTo(last + 1);
-            archiveUndelivered(position, batch.isDeliverable() ? Math.min(batch.first() - 1, last) : last);
-            for (RecordRun run : runs.within(position, last)) {
-                if (run.condition().isReady(nowMs))
+            extendTo(last + 1, false);
+            archiveMissing(position, batch.isDeliverable() ? Math.min(batch.first() - 1, last) : last);
+            for (RecordRun run : runs.within(position, Math.min(last, admission.deliverableEnd() - 1))) {
+                if (run.isReady())
                     delivery.offer(run);
             }
             position = Math.max(position, last + 1);
         }
-        List<AcquiredRange> acquired = lock(wish, delivery, nowMs, nowMs + rules.lockMs());
-        advanceStart();
-        return acquired;
+        return lock(wish, delivery, nowMs, rules);
     }
 
     /**
@@ -158,10 +189,11 @@ final class InFlightRecords {
                 : batch.last();
     }
 
-    private List<AcquiredRange> lock(Acquisition wish, Delivery delivery, long nowMs, long untilMs) {
+    /** Gives out the selected records. */
+    List<AcquiredRange> lock(Acquisition wish, Delivery delivery, long nowMs, DeliveryRules rules) {
         List<AcquiredRange> acquired = new ArrayList<>();
         for (RecordRun run : delivery.runs()) {
-            RecordCondition to = run.condition().acquired(wish.session(), delivery.count(), nowMs, untilMs);
+            RecordCondition to = run.condition().acquired(wish.session(), delivery.count(), nowMs, nowMs + rules.lockMs());
             runs.put(run.held(to));
             add(new AcquiredRange(run.first(), run.last(), to.deliveryCount()), wish.batchSize(), acquired);
         }
@@ -180,19 +212,20 @@ final class InFlightRecords {
     }
 
     /** Adds records that were never delivered. */
-    private void extendTo(long offset) {
+    void extendTo(long offset, boolean isBlocked) {
         if (offset <= endOffset)
             return;
-        runs.put(new RecordRun(endOffset, offset - 1, RecordCondition.NEW, true));
+        runs.put(new RecordRun(endOffset, offset - 1, RecordCondition.NEW, true, isBlocked));
         endOffset = offset;
     }
 
     /** Ends the deliveries of offsets without a record for this group. */
-    private void archiveUndelivered(long first, long last) {
+    void archiveMissing(long first, long last) {
         for (RecordRun run : runs.within(first, last)) {
-            if (run.condition().phase() == Phase.AVAILABLE)
-                change(run, run.condition().ended(Phase.ARCHIVED));
+            if (run.condition().phase() == Phase.AVAILABLE || run.condition().phase() == Phase.BACKING_OFF)
+                end(run, Phase.ARCHIVED);
         }
+        advanceStart();
     }
 
     // ---- acknowledging
@@ -227,8 +260,8 @@ final class InFlightRecords {
 
     private void apply(AcknowledgeType type, RecordRun run, long nowMs, DeliveryRules rules) {
         switch (type) {
-            case ACCEPT -> change(run, run.condition().ended(Phase.ACKNOWLEDGED));
-            case GAP -> change(run, run.condition().ended(Phase.ARCHIVED));
+            case ACCEPT -> end(run, Phase.ACKNOWLEDGED);
+            case GAP -> end(run, Phase.ARCHIVED);
             case REJECT -> giveUp(run, true, rules);
             case RELEASE -> release(run, nowMs, rules);
             case RENEW -> runs.put(run.held(run.condition().renewed(nowMs + rules.lockMs())));
@@ -240,12 +273,19 @@ final class InFlightRecords {
         if (count >= rules.deliveryLimit())
             giveUp(run, false, rules);
         else
-            change(run, run.condition().released(nowMs + rules.backoff().afterMs(count, randomness)));
+            change(run, run.condition().released(nowMs, rules.backoff().afterMs(count, randomness)));
     }
 
     private void giveUp(RecordRun run, boolean isRejected, DeliveryRules rules) {
-        change(run, rules.hasDeadLetters() ? run.condition().archiving(isRejected)
-                : run.condition().ended(Phase.ARCHIVED));
+        if (rules.hasDeadLetters())
+            change(run, run.condition().archiving(isRejected));
+        else
+            end(run, Phase.ARCHIVED);
+    }
+
+    private void end(RecordRun run, Phase how) {
+        change(run, runCount() > MAX_DETAILED_RUNS ? RecordCondition.DECIDED : run.condition().ended(how));
+        admission.onDecided(run);
     }
 
     private void change(RecordRun run, RecordCondition to) {
@@ -255,39 +295,39 @@ final class InFlightRecords {
 
     /** Takes back all records of a session that has ended. */
     void releaseAll(long session, long nowMs, DeliveryRules rules) {
-        for (RecordRun run : List.copyOf(runs.all())) {
-            if (run.condition().owner() == session)
-                release(run, nowMs, rules);
-        }
+        for (RecordRun run : heldBy(session))
+            release(run, nowMs, rules);
         advanceStart();
     }
 
     /** Takes back the records whose locks have expired; returns how many. */
     long expire(long nowMs, DeliveryRules rules) {
         long expired = 0;
-        for (RecordRun run : List.copyOf(runs.all())) {
-            if (run.condition().phase() == Phase.ACQUIRED && run.condition().untilMs() <= nowMs) {
-                release(run, nowMs, rules);
-                expired += run.count();
-            }
+        while (!runs.acquired().isEmpty() && runs.acquired().getFirst().condition().untilMs() <= nowMs) {
+            RecordRun run = runs.acquired().getFirst();
+            release(run, nowMs, rules);
+            expired += run.count();
         }
         advanceStart();
         return expired;
     }
 
-    /** Returns when the next lock expires or the next delayed record is ready; empty if there is none. */
+    /**
+     * Returns when the next lock expires or the next pause ends; empty if there is none. A pause that is over already waits
+     * for room, which comes with another change.
+     */
     OptionalLong nextEventMs(long nowMs) {
-        return runs.all().stream().map(RecordRun::condition)
-                .filter(each -> each.phase() == Phase.ACQUIRED
-                        || (each.phase() == Phase.AVAILABLE && each.untilMs() > nowMs))
-                .mapToLong(RecordCondition::untilMs).min();
+        long lockMs = runs.acquired().isEmpty() ? Long.MAX_VALUE : runs.acquired().getFirst().condition().untilMs();
+        long pauseMs = runs.backingOff().isEmpty() ? nowMs : runs.backingOff().getFirst().condition().untilMs();
+        long nextMs = pauseMs > nowMs ? Math.min(lockMs, pauseMs) : lockMs;
+        return nextMs == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(nextMs);
     }
 
     /** Called when records that were given up are in the dead-letter topic. */
     void archived(long first, long last) {
         for (RecordRun run : runs.within(Math.max(first, startOffset), last)) {
             if (run.condition().phase() == Phase.ARCHIVING)
-                change(run, run.condition().ended(Phase.ARCHIVED));
+                end(run, Phase.ARCHIVED);
         }
         advanceStart();
     }
@@ -312,20 +352,24 @@ final class InFlightRecords {
     void lostFrom(long logEndOffset) {
         for (RecordRun run : runs.within(Math.max(logEndOffset, startOffset), endOffset - 1))
             change(run, RecordCondition.NEW);
-        if (startOffset <= logEndOffset)
-            return;
+        if (startOffset > logEndOffset)
+            rewindTo(logEndOffset);
+        admission.restart(admission.isOrdered());
+    }
+
+    private void rewindTo(long logEndOffset) {
         if (startOffset == endOffset)
             endOffset = logEndOffset;
         else
-            runs.put(new RecordRun(logEndOffset, startOffset - 1, RecordCondition.NEW, false));
+            runs.put(new RecordRun(logEndOffset, startOffset - 1, RecordCondition.NEW, false, false));
         startOffset = logEndOffset;
         isRewound = true;
         changes++;
     }
 
     private void advanceStart() {
-        while (!runs.all().isEmpty() && runs.all().iterator().next().condition().isFinal()) {
-            startOffset = runs.all().iterator().next().last() + 1;
+        while (!runs.all().isEmpty() && runs.all().getFirst().condition().isFinal()) {
+            startOffset = runs.all().getFirst().last() + 1;
             runs.removeBelow(startOffset);
         }
     }
@@ -335,14 +379,13 @@ final class InFlightRecords {
     /** Returns all that is not stored yet, and counts it as stored; see {@link #notStored}. */
     StateUpdate takeUpdate(int stateEpoch, int leaderEpoch) {
         List<StateBatch> batches = new ArrayList<>();
-        long complete = 0;
-        for (RecordRun run : List.copyOf(runs.all())) {
-            complete += run.condition().isFinal() ? run.count() : 0;
-            if (run.isStored())
-                continue;
-            batches.add(run.toBatch());
+        long wallOffsetMs = clock.wallMs() - clock.monotonicMs();
+        for (RecordRun run : List.copyOf(runs.unstored())) {
+            batches.add(run.toBatch(wallOffsetMs));
             runs.put(run.stored(true));
         }
+        admission.onWriteBegun();
+        long complete = runs.count(Phase.ACKNOWLEDGED) + runs.count(Phase.ARCHIVED);
         boolean isRewind = isRewound;
         isRewound = false;
         return new StateUpdate(stateEpoch, leaderEpoch, startOffset,
@@ -361,11 +404,28 @@ final class InFlightRecords {
 
     /** Returns the records that wait for their dead letters. */
     List<RecordRun> archiving() {
-        return runs.all().stream().filter(each -> each.condition().phase() == Phase.ARCHIVING).toList();
+        return archiving(runs.all());
+    }
+
+    /** Returns those of them that the next write stores as given up. */
+    List<RecordRun> newlyArchiving() {
+        return archiving(runs.unstored());
+    }
+
+    private List<RecordRun> archiving(Collection<RecordRun> among) {
+        return runs.count(Phase.ARCHIVING) == 0 ? List.of()
+                : among.stream().filter(each -> each.condition().phase() == Phase.ARCHIVING).toList();
+    }
+
+    // ---- reporting
+
+    Backlog backlog(DeliveryRules rules) {
+        return new Backlog(admission.isOrdered() ? runs.count(Phase.AVAILABLE) - readyCount() : 0,
+                runs.count(Phase.BACKING_OFF), admission.isFullOfWaitingRecords(rules));
     }
 
     /** Returns a summary of what is in flight. */
-    InFlightSummary summary(long nowMs) {
-        return InFlightSummary.of(startOffset, endOffset, runs.all(), nowMs);
+    InFlightSummary summary(long nowMs, DeliveryRules rules) {
+        return InFlightSummary.of(this, runs, nowMs, rules);
     }
 }

@@ -9,7 +9,7 @@ import io.tidemark.broker.share.StateBatch;
  * @param deliveryCount how often it was delivered, including now
  * @param owner the session that has it; 0 if there is none
  * @param sinceMs since when that session has it
- * @param untilMs until when that session has it, or a delayed record waits
+ * @param untilMs until when that session has it, or its pause before a retry lasts
  * @param firstDeliverySize how many records its first delivery had, or else its stored batch; 0 if it is new
  * @param isRejected whether a consumer has rejected a record that waits for its dead letter
  */
@@ -17,11 +17,14 @@ public record RecordCondition(Phase phase, int deliveryCount, long owner, long s
         int firstDeliverySize, boolean isRejected) {
     /** The phases of a record. */
     public enum Phase {
-        AVAILABLE, ACQUIRED, ACKNOWLEDGED, ARCHIVING, ARCHIVED
+        AVAILABLE, ACQUIRED, BACKING_OFF, ACKNOWLEDGED, ARCHIVING, ARCHIVED
     }
 
     /** A record that was never delivered. */
     static final RecordCondition NEW = new RecordCondition(Phase.AVAILABLE, 0, 0, 0, 0, 0, false);
+
+    /** A record that is decided, without how and after how many deliveries. */
+    static final RecordCondition DECIDED = new RecordCondition(Phase.ACKNOWLEDGED, 1, 0, 0, 0, 0, false);
 
     /** The stored state does not tell why a record was given up. Before its last delivery, only a consumer can have. */
     static RecordCondition of(StateBatch stored, int deliveryLimit) {
@@ -49,9 +52,14 @@ public record RecordCondition(Phase phase, int deliveryCount, long owner, long s
                 false);
     }
 
-    RecordCondition released(long notBeforeMs) {
-        return new RecordCondition(Phase.AVAILABLE, deliveryCount, 0, 0, notBeforeMs, firstDeliverySize,
-                false);
+    /** Returns the condition during a pause before the next delivery; there is none unless it is positive. */
+    RecordCondition released(long nowMs, long pauseMs) {
+        return pauseMs <= 0 ? resumed()
+                : new RecordCondition(Phase.BACKING_OFF, deliveryCount, 0, 0, nowMs + pauseMs, firstDeliverySize, false);
+    }
+
+    RecordCondition resumed() {
+        return new RecordCondition(Phase.AVAILABLE, deliveryCount, 0, 0, 0, firstDeliverySize, false);
     }
 
     /** Returns the condition while the record's dead letter is written. */
@@ -64,11 +72,6 @@ public record RecordCondition(Phase phase, int deliveryCount, long owner, long s
         return new RecordCondition(how, deliveryCount, 0, 0, 0, 0, false);
     }
 
-    /** Whether the record can be delivered now. */
-    boolean isReady(long nowMs) {
-        return phase == Phase.AVAILABLE && untilMs <= nowMs;
-    }
-
     /** Whether the record is never delivered again, and nothing remains to be done with it. */
     boolean isFinal() {
         return phase == Phase.ACKNOWLEDGED || phase == Phase.ARCHIVED;
@@ -77,7 +80,7 @@ public record RecordCondition(Phase phase, int deliveryCount, long owner, long s
     /** The stored state. A record that a session has counts as available: after a failure it is delivered again. */
     DeliveryState toStore() {
         return switch (phase) {
-            case AVAILABLE, ACQUIRED -> DeliveryState.AVAILABLE;
+            case AVAILABLE, ACQUIRED, BACKING_OFF -> DeliveryState.AVAILABLE;
             case ACKNOWLEDGED -> DeliveryState.ACKNOWLEDGED;
             case ARCHIVING -> DeliveryState.ARCHIVING;
             case ARCHIVED -> DeliveryState.ARCHIVED;

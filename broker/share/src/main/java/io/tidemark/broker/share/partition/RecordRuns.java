@@ -1,58 +1,163 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.broker.share.partition.RecordCondition.Phase;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.SequencedCollection;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Runs of offsets without gaps or overlaps; equal neighbours are one run. Not thread-safe. */
+/**
+ * Runs of offsets without gaps or overlaps; equal neighbours are one run. Tens of thousands may wait for a retry or for
+ * their keys, so there is an index for each question that a fetch asks. Collections are views unless noted. Not
+ * thread-safe.
+ */
 final class RecordRuns {
+    private static final Comparator<RecordRun> BY_OFFSET = (one, other) -> Long.compare(one.first(), other.first());
+    private static final Comparator<RecordRun> BY_TIME = Comparator
+            .<RecordRun>comparingLong(each -> each.condition().untilMs()).thenComparing(BY_OFFSET);
+
     private final NavigableMap<Long, RecordRun> byFirst = new TreeMap<>();
 
-    /** Returns all runs, in order; a view. */
-    Collection<RecordRun> all() {
-        return byFirst.values();
+    // The indexes and counts follow from byFirst; only index() changes them.
+    private final NavigableSet<RecordRun> ready = new TreeSet<>(BY_OFFSET);
+    private final NavigableSet<RecordRun> unstored = new TreeSet<>(BY_OFFSET);
+    private final NavigableSet<RecordRun> acquired = new TreeSet<>(BY_TIME);
+    private final NavigableSet<RecordRun> backingOff = new TreeSet<>(BY_TIME);
+    private final long[] counts = new long[Phase.values().length];
+    private long readyCount;
+
+    /** Returns all runs, in order. */
+    SequencedCollection<RecordRun> all() {
+        return byFirst.sequencedValues();
+    }
+
+    /** Returns the runs that can be delivered, in order. */
+    SequencedCollection<RecordRun> ready() {
+        return ready;
+    }
+
+    /** Returns the runs that the next write must have, in order. */
+    Collection<RecordRun> unstored() {
+        return unstored;
+    }
+
+    /** Returns the runs that sessions have, by the end of their locks. */
+    SequencedCollection<RecordRun> acquired() {
+        return acquired;
+    }
+
+    /** Returns the runs that wait for a retry, by the end of their pauses. */
+    SequencedCollection<RecordRun> backingOff() {
+        return backingOff;
+    }
+
+    /** Returns the number of records in a phase. */
+    long count(Phase phase) {
+        return counts[phase.ordinal()];
+    }
+
+    /** Returns the number of records that can be delivered. */
+    long readyCount() {
+        return readyCount;
+    }
+
+    /** Returns the run that has an offset; null if none has. */
+    @Nullable
+    RecordRun at(long offset) {
+        Map.Entry<Long, RecordRun> floor = byFirst.floorEntry(offset);
+        return floor == null || floor.getValue().last() < offset ? null : floor.getValue();
+    }
+
+    /** Returns the first offset, from one on, that is not in a run of some kind. */
+    long skip(long offset, Predicate<RecordRun> isSkipped) {
+        long next = offset;
+        for (RecordRun run = at(next); run != null && isSkipped.test(run); run = at(next))
+            next = run.last() + 1;
+        return next;
     }
 
     /** Returns the runs between two offsets, both included, cut at these; a copy. */
     List<RecordRun> within(long first, long last) {
         if (last < first)
             return List.of();
-        splitAt(first);
-        splitAt(last + 1);
-        return List.copyOf(byFirst.subMap(first, true, last, true).values());
+        RecordRun begin = at(first);
+        if (begin != null && begin.last() >= last)
+            return List.of(begin.part(first, last));
+        List<RecordRun> found = new ArrayList<>();
+        for (RecordRun run : byFirst.subMap(begin == null ? first : begin.first(), true, last, true).values())
+            found.add(run.part(Math.max(first, run.first()), Math.min(last, run.last())));
+        return found;
     }
 
     /** Puts a run in the place of what is known of its offsets. */
     void put(RecordRun run) {
-        splitAt(run.first());
-        splitAt(run.last() + 1);
-        byFirst.subMap(run.first(), true, run.last(), true).clear();
-        RecordRun joined = run;
-        Map.Entry<Long, RecordRun> before = byFirst.lowerEntry(run.first());
-        if (before != null && before.getValue().isLike(run))
-            joined = new RecordRun(before.getKey(), run.last(), run.condition(), run.isStored());
-        RecordRun after = byFirst.get(run.last() + 1);
-        if (after != null && after.isLike(run)) {
-            byFirst.remove(after.first());
-            joined = new RecordRun(joined.first(), after.last(), run.condition(), run.isStored());
+        long first = run.first();
+        long last = run.last();
+        // From the right neighbour back to the left one.
+        Map.Entry<Long, RecordRun> entry = byFirst.floorEntry(run.last() + 1);
+        while (entry != null && entry.getValue().last() + 1 >= run.first()) {
+            RecordRun old = entry.getValue();
+            if (old.isLike(run)) {
+                remove(old);
+                first = Math.min(first, old.first());
+                last = Math.max(last, old.last());
+            } else if (old.first() <= run.last() && old.last() >= run.first())
+                cutOut(old, run.first(), run.last());
+            entry = old.first() < run.first() ? null : byFirst.lowerEntry(old.first());
         }
-        byFirst.put(joined.first(), joined);
+        add(run.part(first, last));
     }
 
     /** Removes all below an offset. */
     void removeBelow(long offset) {
-        splitAt(offset);
-        byFirst.headMap(offset, false).clear();
+        while (!byFirst.isEmpty() && byFirst.firstKey() < offset)
+            cutOut(all().getFirst(), 0, offset - 1);
     }
 
-    private void splitAt(long offset) {
-        Map.Entry<Long, RecordRun> before = byFirst.lowerEntry(offset);
-        if (before == null || before.getValue().last() < offset)
-            return;
-        RecordRun run = before.getValue();
-        byFirst.put(run.first(), run.part(run.first(), offset - 1));
-        byFirst.put(offset, run.part(offset, run.last()));
+    private void cutOut(RecordRun run, long first, long last) {
+        remove(run);
+        if (run.first() < first)
+            add(run.part(run.first(), first - 1));
+        if (run.last() > last)
+            add(run.part(last + 1, run.last()));
+    }
+
+    private void add(RecordRun run) {
+        byFirst.put(run.first(), run);
+        index(run, true);
+    }
+
+    private void remove(RecordRun run) {
+        byFirst.remove(run.first());
+        index(run, false);
+    }
+
+    private void index(RecordRun run, boolean isAdded) {
+        Phase phase = run.condition().phase();
+        long records = isAdded ? run.count() : -run.count();
+        counts[phase.ordinal()] += records;
+        if (run.isReady()) {
+            readyCount += records;
+            set(ready, run, isAdded);
+        } else if (phase == Phase.ACQUIRED)
+            set(acquired, run, isAdded);
+        else if (phase == Phase.BACKING_OFF)
+            set(backingOff, run, isAdded);
+        if (!run.isStored())
+            set(unstored, run, isAdded);
+    }
+
+    private static void set(Collection<RecordRun> index, RecordRun run, boolean isAdded) {
+        boolean isChanged = isAdded ? index.add(run) : index.remove(run);
+        if (!isChanged)
+            throw new IllegalStateException("An index of the records in flight is wrong about " + run);
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.broker.share.StateBatch;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.task.Backoff;
 
@@ -21,8 +22,23 @@ record ReleaseBackoff(Mode mode, int delayMs, int maxDelayMs) {
     long afterMs(int deliveryCount, Randomness randomness) {
         if (mode == Mode.OFF)
             return 0;
-        int delay = Backoff.doubledMs(delayMs, maxDelayMs, mode == Mode.FIXED ? 0 : deliveryCount - 1L);
+        int delay = meanMs(deliveryCount);
         int jitter = delay / JITTER_PART;
         return Math.min(maxDelayMs, (long) delay - jitter + randomness.nextInt(2 * jitter + 1));
+    }
+
+    /**
+     * Returns the rest of a stored pause. Its end is from the clock of another broker, which may be far ahead, so the rest
+     * is at most a whole pause.
+     */
+    long remainingMs(StateBatch stored, long wallMs) {
+        if (mode == Mode.OFF || stored.retryAtMs() <= wallMs)
+            return 0;
+        long delay = meanMs(stored.deliveryCount());
+        return Math.min(stored.retryAtMs() - wallMs, Math.min(maxDelayMs, delay + delay / JITTER_PART));
+    }
+
+    private int meanMs(int deliveryCount) {
+        return Backoff.doubledMs(delayMs, maxDelayMs, mode == Mode.FIXED ? 0 : Math.max(0, deliveryCount - 1L));
     }
 }

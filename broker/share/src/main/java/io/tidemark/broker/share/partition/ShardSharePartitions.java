@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.broker.replica.ReplicaMigrations;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
@@ -206,6 +207,16 @@ public final class ShardSharePartitions {
             if (partition != null)
                 action.accept(partition);
         }
+    }
+
+    /** Returns the backlogs of the share partitions that have one, with their groups. Called by the thread of the metrics. */
+    List<Map.Entry<String, Backlog>> readBacklogs() throws InterruptedException {
+        return ShardSlices.<SharePartitionId, Map.Entry<String, Backlog>>read(shard(), open::keySet, (id, rows) -> {
+            SharePartition partition = open.get(id);
+            Backlog backlog = partition == null ? Backlog.NONE : partition.backlog();
+            if (!backlog.equals(Backlog.NONE))
+                rows.add(Map.entry(id.groupId(), backlog));
+        });
     }
 
     /** Returns what groups have in flight here. */

@@ -30,7 +30,9 @@ final class ShareGroupConfigs implements ShareGroupRules {
                 values.bounded(groupId, ShareKeys.SHARE_DELIVERY_COUNT_LIMIT),
                 values.bounded(groupId, ShareKeys.SHARE_PARTITION_MAX_RECORD_LOCKS),
                 values.get(groupId, ShareKeys.SHARE_RENEW_ACKNOWLEDGE_ENABLE),
-                deadLetters.hasTopic(groupId), backoff(groupId));
+                deadLetters.hasTopic(groupId), backoff(groupId),
+                values.get(groupId, ShareKeys.SHARE_PARTITION_MAX_BACKOFF_RECORDS),
+                values.get(groupId, ShareKeys.SHARE_ORDERING).equals("key"));
     }
 
     private ReleaseBackoff backoff(String groupId) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
@@ -46,9 +47,12 @@ final class SharePartition {
     private static final int RUNS_PER_STEP = 16;
     private static final int STEP_BYTES = RUNS_PER_STEP * 150;
 
+    /** The heap of a key in an ordered group, or of neighbouring records that wait for one. */
+    private static final int KEY_BYTES = 150;
+
     /** What a share partition uses. */
     record Ports(Shard shard, Clock clock, Randomness randomness, ShareStateStore store,
-            DeadLetters deadLetters, ShareGroupRules rules, MemoryBudget budget) {
+            DeadLetters deadLetters, ShareGroupRules rules, MemoryBudget budget, Decoders decoders) {
         /** Returns the monotonic time. */
         long nowMs() {
             return clock.monotonicMs();
@@ -72,6 +76,9 @@ final class SharePartition {
     private State state = new State.Loading();
     private final StateLoader loader;
     private final MemoryAccount memory;
+
+    /** Null unless the group was ordered at the last fetch. */
+    private @Nullable OrderedReads orderedReads;
 
     /** Whether somebody waits because too many records are undecided. */
     private boolean isFull;
@@ -97,13 +104,14 @@ final class SharePartition {
     }
 
     private void open(ShareState found) {
-        InFlightRecords records = new InFlightRecords(found, rules().deliveryLimit(), ports.randomness());
+        InFlightRecords records = new InFlightRecords(found, rules(), ports);
         StateWriter writer = new StateWriter(id, log, ports, found, records, new StateWriter.Callbacks(
                 this::changed, this::wake, this::endIfIdle, () -> end(Errors.NOT_LEADER_OR_FOLLOWER)));
         state = new State.Open(records, writer);
         if (!found.batches().isEmpty())
             resetBeyondLogEnd(records);
         writer.writeDeadLetters(records.archiving());
+        settle(records, writer, rules());
         wake();
     }
 
@@ -119,10 +127,12 @@ final class SharePartition {
     // ---- sessions
 
     private void endIfIdle() {
+        if (!sessions.isEmpty())
+            return;
         boolean isSettled = !(state instanceof State.Open(InFlightRecords records, StateWriter writer))
                 || (writer.isIdle() && records.archiving().isEmpty()
                         && records.nextEventMs(ports.nowMs()).isEmpty());
-        if (sessions.isEmpty() && isSettled)
+        if (isSettled)
             end(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
@@ -156,13 +166,13 @@ final class SharePartition {
     int readableBytes(int maxBytes) {
         if (checkLeader() != Errors.NONE || !(state instanceof State.Open(InFlightRecords records, _)))
             return 0;
-        OptionalLong from = records.nextReadable(ports.nowMs(), rules());
+        OptionalLong from = records.nextReadable(rules());
         return from.isEmpty() ? 0 : log.size(from.getAsLong(), maxBytes);
     }
 
     SessionHoldings holdings(long session) {
         return state instanceof State.Open(InFlightRecords records, _)
-                ? records.holdings(session, ports.nowMs(), rules()) : SessionHoldings.NONE;
+                ? records.holdings(session, rules()) : SessionHoldings.NONE;
     }
 
     /**
@@ -184,13 +194,13 @@ final class SharePartition {
             return null;
         records.deletedBelow(log.startOffset());
         DeliveryRules rules = rules();
-        OptionalLong from = records.nextReadable(ports.nowMs(), rules);
-        isFull = from.isEmpty();
-        TakenRecords taken = isFull ? null : take(wish, maxBytes, records, from.orElseThrow(), rules);
-        settle(records, writer);
+        records.admission().update(ports.nowMs(), rules);
+        TakenRecords taken = rules.isOrdered() ? takeByKey(wish.strict(), maxBytes, records, writer, rules)
+                : takeUnordered(wish, maxBytes, records, rules);
+        settle(records, writer, rules);
         // Others may wait although there is more than this session wanted.
         if (taken != null)
-            wakeIfReadable(records);
+            wakeIfReadable(records, rules);
         return taken;
     }
 
@@ -202,19 +212,80 @@ final class SharePartition {
                 : null;
     }
 
-    private @Nullable TakenRecords take(Acquisition wish, int maxBytes, InFlightRecords records, long from,
+    private @Nullable TakenRecords takeUnordered(Acquisition wish, int maxBytes, InFlightRecords records,
             DeliveryRules rules) {
-        if (!wish.allowsLastDelivery() && records.isLastChance(from, rules))
+        closeOrderedReads();
+        OptionalLong from = records.nextReadable(rules);
+        isFull = from.isEmpty();
+        if (!wish.allowsLastDelivery() && records.isLastChanceNext(rules))
             return TakenRecords.deferred();
-        long offsets = records.endOfReady(wish.maxRecords(), ports.nowMs()) - from;
-        return switch (log.read(from, offsets, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
-            case Found found -> {
-                TakenRecords taken = !wish.isFirst() && found.region().bytes() > maxBytes ? null
-                        : give(records.acquire(wish, from, found.batches(), ports.nowMs(), rules), found,
-                                rules);
-                found.region().release();
-                yield taken;
-            }
+        return isFull ? null : takeWholeBatches(wish, maxBytes, records, from.orElseThrow(), rules);
+    }
+
+    private @Nullable TakenRecords takeByKey(Acquisition wish, int maxBytes, InFlightRecords records,
+            StateWriter writer, DeliveryRules rules) {
+        if (!writer.awaitSoleLeadership())
+            return null;
+        OrderedReads reads = orderedReads(records);
+        reads.admit(wish.maxRecords(), rules);
+        if (!wish.allowsLastDelivery() && records.isLastChanceNext(rules))
+            return TakenRecords.deferred();
+        long changes = records.changes();
+        TakenRecords taken = takeReady(wish, maxBytes, records, reads, rules);
+        // It may have found only records that compaction has removed.
+        if (taken == null && records.changes() > changes)
+            return laterAgain();
+        isFull = records.admission().next(rules).isEmpty();
+        OrderedReads.Obstacle obstacle = reads.readOn(rules);
+        return taken != null || obstacle == null ? taken : overcome(obstacle.result(), records, obstacle.offset());
+    }
+
+    private @Nullable TakenRecords takeReady(Acquisition wish, int maxBytes, InFlightRecords records,
+            OrderedReads reads, DeliveryRules rules) {
+        long first = records.ready().isEmpty() ? Long.MAX_VALUE : records.ready().getFirst().first();
+        if (first >= records.admission().deliverableEnd())
+            return null;
+        if (!reads.needsWholeBatch(first))
+            return reads.cut(wish, maxBytes, rules);
+        TakenRecords taken = takeWholeBatches(wish, maxBytes, records, first, rules);
+        if (taken != null)
+            ports.decoders().countUncut();
+        return taken;
+    }
+
+    private OrderedReads orderedReads(InFlightRecords records) {
+        if (orderedReads != null && orderedReads.isOutdated())
+            closeOrderedReads();
+        if (orderedReads == null)
+            orderedReads = new OrderedReads(id.groupId(), records, log, ports, () -> {
+                changed();
+                onLogChanged();
+            });
+        return orderedReads;
+    }
+
+    private void closeOrderedReads() {
+        if (orderedReads != null)
+            orderedReads.close();
+        orderedReads = null;
+    }
+
+    private @Nullable TakenRecords takeWholeBatches(Acquisition wish, int maxBytes, InFlightRecords records, long from,
+            DeliveryRules rules) {
+        long offsets = records.endOfReady(wish.maxRecords()) - from;
+        SourceLog.ReadResult read = log.read(from, offsets, maxBytes, ports.rules().isReadCommitted(id.groupId()));
+        if (!(read instanceof Found found))
+            return overcome(read, records, from);
+        TakenRecords taken = !wish.isFirst() && found.region().bytes() > maxBytes ? null
+                : give(records.acquire(wish, from, found.batches(), ports.nowMs(), rules), found, rules);
+        found.region().release();
+        return taken;
+    }
+
+    /** Handles a read that has found no records. */
+    private @Nullable TakenRecords overcome(SourceLog.ReadResult read, InFlightRecords records, long from) {
+        return switch (read) {
+            case Found _ -> throw new IllegalArgumentException("The read has found records.");
             case Nothing _ -> null;
             case OutOfRange range -> follow(range, records, from);
             case Failed(Errors error) -> TakenRecords.failed(error);
@@ -224,8 +295,10 @@ final class SharePartition {
     /** Follows a log whose ends have moved; the next read finds what there is. */
     private @Nullable TakenRecords follow(OutOfRange range, InFlightRecords records, long from) {
         records.deletedBelow(range.logStartOffset());
-        if (from > range.logEndOffset())
+        if (from > range.logEndOffset()) {
             records.lostFrom(range.logEndOffset());
+            closeOrderedReads();
+        }
         return laterAgain();
     }
 
@@ -309,24 +382,24 @@ final class SharePartition {
     private void changed() {
         if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer)))
             return;
-        settle(records, writer);
-        wakeIfReadable(records);
+        DeliveryRules rules = rules();
+        settle(records, writer, rules);
+        wakeIfReadable(records, rules);
     }
 
-    /** Stores what has changed, and sets the timer. */
-    private void settle(InFlightRecords records, StateWriter writer) {
+    /** Admits what has room now, stores what has changed, and sets the timer. */
+    private void settle(InFlightRecords records, StateWriter writer, DeliveryRules rules) {
+        long nowMs = ports.nowMs();
+        records.admission().update(nowMs, rules);
         writer.flush();
-        memory.set(BYTES + (long) (records.runCount() / RUNS_PER_STEP) * STEP_BYTES);
-        OptionalLong next = records.nextEventMs(ports.nowMs());
+        memory.set(BYTES + (long) (records.runCount() / RUNS_PER_STEP) * STEP_BYTES + (long) records.admission().entries() * KEY_BYTES);
+        OptionalLong next = records.nextEventMs(nowMs);
         if (next.isPresent() && next.getAsLong() < timerMs)
             setTimer(next.getAsLong());
     }
 
-    private void wakeIfReadable(InFlightRecords records) {
-        if (waiting.isEmpty())
-            return;
-        OptionalLong next = records.nextReadable(ports.nowMs(), rules());
-        if (next.isPresent() && (isFull || next.getAsLong() < records.endOffset()))
+    private void wakeIfReadable(InFlightRecords records, DeliveryRules rules) {
+        if (!waiting.isEmpty() && (records.readyCount() > 0 || (isFull && records.nextReadable(rules).isPresent())))
             wake();
     }
 
@@ -355,6 +428,7 @@ final class SharePartition {
         state = new State.Ended(why);
         memory.close();
         loader.cancel();
+        closeOrderedReads();
         timer.cancel();
         log.close();
         if (before instanceof State.Open(_, StateWriter writer))
@@ -366,8 +440,12 @@ final class SharePartition {
     /** Returns what is in flight; null while the state is being read. */
     @Nullable
     InFlightSummary summary() {
-        return state instanceof State.Open(InFlightRecords records, _) ? records.summary(ports.nowMs())
+        return state instanceof State.Open(InFlightRecords records, _) ? records.summary(ports.nowMs(), rules())
                 : null;
+    }
+
+    Backlog backlog() {
+        return state instanceof State.Open(InFlightRecords records, _) ? records.backlog(rules()) : Backlog.NONE;
     }
 
     private DeliveryRules rules() {

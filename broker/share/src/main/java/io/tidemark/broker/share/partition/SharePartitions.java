@@ -1,5 +1,7 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.replica.MetadataCache;
@@ -38,7 +40,7 @@ public final class SharePartitions {
      * @param budget that of sessions, since a share partition is in memory only while one uses it
      */
     public SharePartitions(ReplicaHost host, MetadataCache images, Clock clock, Randomness randomness,
-            ShareStateStore store, DeadLetters deadLetters, MemoryBudget budget) {
+            ShareStateStore store, DeadLetters deadLetters, MemoryBudget budget, Decoders decoders) {
         this.host = host;
         this.images = images;
         configs = new ShareGroupConfigs(images, deadLetters);
@@ -46,7 +48,7 @@ public final class SharePartitions {
         for (ShardReplicas each : host.shards())
             byShard.put(each, new ShardSharePartitions(each, host.migrations(), images,
                     shard -> new SharePartition.Ports(shard, clock, randomness, store, deadLetters, configs,
-                            budget),
+                            budget, decoders),
                     table));
     }
 
@@ -116,6 +118,10 @@ public final class SharePartitions {
                     // The broker is stopping, or overloaded: the locks expire.
                 });
         }
+    }
+
+    public MetricSource metrics() {
+        return new BacklogMetrics(byShard.values());
     }
 
     /** Returns how long consumers of a group may keep records. */

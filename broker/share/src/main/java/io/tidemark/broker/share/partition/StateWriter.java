@@ -28,7 +28,7 @@ final class StateWriter {
      * What the share partition does in turn.
      *
      * @param changed records were stored or archived
-     * @param proven a write has shown that this leader may deliver
+     * @param proven a write, or the end of the earlier leaders, may allow this leader to deliver
      * @param mayBeIdle the writer may have nothing left to do
      * @param fenced another leader has read the state, or it was reset or deleted
      */
@@ -57,6 +57,7 @@ final class StateWriter {
     /** Whether the state is to be stored although nothing has changed. */
     private boolean isProofWanted;
     private boolean isConfirmScheduled;
+    private boolean isSoleCheckScheduled;
     private boolean isIsolationCheckScheduled;
     private boolean isEnded;
 
@@ -84,6 +85,22 @@ final class StateWriter {
             return true;
         isProofWanted = true;
         writeSoon();
+        return false;
+    }
+
+    /**
+     * Returns whether no earlier leader delivers any more; if one may, calls back soon. An ordered group waits for that,
+     * since such a leader could repeat a record after this one has given out the next of its key.
+     */
+    boolean awaitSoleLeadership() {
+        if (succession.mayConfirm(ports.nowMs()))
+            return true;
+        if (!isSoleCheckScheduled)
+            ports.shard().schedule(SUCCESSION_CHECK_MS, () -> {
+                isSoleCheckScheduled = false;
+                callbacks.proven().run();
+            });
+        isSoleCheckScheduled = true;
         return false;
     }
 
@@ -152,7 +169,7 @@ final class StateWriter {
     private void write() {
         if (isEnded)
             return;
-        List<RecordRun> givenUp = records.archiving().stream().filter(each -> !each.isStored()).toList();
+        List<RecordRun> givenUp = records.newlyArchiving();
         PendingWrite write = new PendingWrite(records.takeUpdate(stateEpoch, log.leaderEpoch()), givenUp,
                 records.changes(), ports.nowMs());
         ports.store().write(id, write.update(),
@@ -187,6 +204,7 @@ final class StateWriter {
         storedChanges = write.changes();
         storedStartOffset = write.update().startOffset();
         succession.stored(write.sentMs(), ports.nowMs());
+        records.admission().onStored(write.update(), ports.nowMs());
         writeDeadLetters(write.givenUp());
         callbacks.changed().run();
         if (isProofWanted) {

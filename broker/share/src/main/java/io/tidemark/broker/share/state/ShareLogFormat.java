@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *             creation, writing in ms (int64)   [batch]   tagged fields: 0 = delivery complete count (int32)
  *   update    version (int16) 0   snapshot epoch, leader epoch (int32)   start offset (int64), -1 if unchanged
  *             [batch]   tagged fields as above
- *   batch     first, last offset (int64)   state (int8)   delivery count (int16)   tagged fields
+ *   batch     first, last offset (int64)   state (int8)   delivery count (int16)
+ *             tagged fields: 10003 = end of the pause in ms (int64), which Kafka lacks
  * </pre>
  */
 final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
@@ -81,9 +82,14 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
 
     private static void writeBatches(FieldWriter fields, List<StateBatch> batches) {
         fields.varint(batches.size() + 1);
-        for (StateBatch each : batches)
+        for (StateBatch each : batches) {
             fields.int64(each.firstOffset()).int64(each.lastOffset()).int8(each.state().id())
-                    .int16(each.deliveryCount()).varint(0);
+                    .int16(each.deliveryCount());
+            if (each.retryAtMs() == StateBatch.NO_PAUSE)
+                fields.varint(0);
+            else
+                fields.varint(1).varint(RetryTime.TAG).varint(Long.BYTES).int64(each.retryAtMs());
+        }
     }
 
     private static void writeCount(FieldWriter fields, int count) {
@@ -135,8 +141,8 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
     }
 
     private static List<StateBatch> batches(FieldReader fields) {
-        return fields.structures(() -> new StateBatch(fields.int64(), fields.int64(),
-                DeliveryState.of(fields.int8()), fields.int16()));
+        return fields.compactArray(() -> new StateBatch(fields.int64(), fields.int64(),
+                DeliveryState.of(fields.int8()), fields.int16(), fields.tagged(RetryTime.TAG, fields::int64, StateBatch.NO_PAUSE)));
     }
 
     /** Reads the tagged fields of a value. */

@@ -73,12 +73,13 @@ public final class StateBatches {
             return;
         StateBatch previous = ordered.isEmpty() ? null : ordered.getLast();
         boolean continues = previous != null && previous.lastOffset() + 1 == first
-                && previous.state() == batch.state() && previous.deliveryCount() == batch.deliveryCount();
+                && previous.state() == batch.state() && previous.deliveryCount() == batch.deliveryCount()
+ && previous.retryAtMs() == batch.retryAtMs();
         if (previous != null && continues)
             ordered.set(ordered.size() - 1,
-                    new StateBatch(previous.firstOffset(), last, batch.state(), batch.deliveryCount()));
+                    batch.withOffsets(previous.firstOffset(), last));
         else
             ordered.add(first == batch.firstOffset() && last == batch.lastOffset() ? batch
-                    : new StateBatch(first, last, batch.state(), batch.deliveryCount()));
+                    : batch.withOffsets(first, last));
     }
 }

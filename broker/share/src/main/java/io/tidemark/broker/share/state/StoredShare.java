@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record StoredShare(ShareSnapshot state, long snapshotOffset, int updates) {
     /** The heap of a state with its entries in {@link ShareStates}, and of each of its batches. */
     private static final int STATE_BYTES = 400;
-    private static final int BATCH_BYTES = 44;
+    private static final int BATCH_BYTES = 52;
 
     /** Returns what is stored after one more record; null if there is no state. */
     static @Nullable StoredShare after(@Nullable StoredShare before, ShareRecord record, long offset) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.store;
 
+import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
@@ -161,10 +162,10 @@ final class StateMessages<T> {
                 .setLeaderEpoch(update.leaderEpoch()).setStartOffset(update.startOffset())
                 .setDeliveryCompleteCount(update.deliveryCompleteCount())
                 .setStateBatches(update.batches().stream()
-                        .map(each -> new WriteShareGroupStateRequestData.StateBatch()
+                        .map(each -> RetryTime.add(each.retryAtMs(), new WriteShareGroupStateRequestData.StateBatch()
                                 .setFirstOffset(each.firstOffset()).setLastOffset(each.lastOffset())
                                 .setDeliveryState(each.state().id())
-                                .setDeliveryCount((short) each.deliveryCount()))
+                                .setDeliveryCount((short) each.deliveryCount())))
                         .toList()));
     }
 
@@ -194,7 +195,7 @@ final class StateMessages<T> {
         return new ReadResult.Found(new ShareState(result.stateEpoch(), result.startOffset(),
                 result.stateBatches().stream()
                         .map(each -> new StateBatch(each.firstOffset(), each.lastOffset(),
-                                DeliveryState.of(each.deliveryState()), each.deliveryCount()))
+                                DeliveryState.of(each.deliveryState()), each.deliveryCount(), RetryTime.read(each)))
                         .toList()));
     }
 

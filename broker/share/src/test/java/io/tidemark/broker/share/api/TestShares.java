@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.service.BrokerContext;
@@ -34,7 +35,7 @@ public final class TestShares implements TestBroker.Feature {
         SharePartitions partitions = new SharePartitions(context.replicas(), context.images(),
                 context.clock(),
                 context.randomness(), states, (_, done) -> done.run(),
-                context.budgets().of(StateKind.SESSIONS));
+                context.budgets().of(StateKind.SESSIONS), Decoders.of(context.config(), context.io()));
         sessions = new ShareSessions(partitions, MAX_SESSIONS, context.budgets().of(StateKind.SESSIONS));
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(ShareService.stateHandlers(coordinators));
         handlers.add(new ShareFetchApi(context.images(), sessions, partitions,

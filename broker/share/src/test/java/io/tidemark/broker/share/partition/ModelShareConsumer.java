@@ -94,6 +94,7 @@ final class ModelShareConsumer {
             held.add(new AcquiredRange(range.first(), last, range.deliveryCount()));
         Acknowledgement said = new Acknowledgement(range.first(), last, type);
         world.acknowledging(session, said);
-        at.acknowledge(session, List.of(said), error -> world.acknowledged(said, error));
+        long sentMs = world.nowMs();
+        at.acknowledge(session, List.of(said), error -> world.acknowledged(said, sentMs, error));
     }
 }

@@ -1,15 +1,23 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.common.port.Disk;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.MemoryFile;
+import org.apache.kafka.common.compress.Compression;
+import org.jspecify.annotations.Nullable;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.NavigableMap;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.SharedFile;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
-import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedShard;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,15 +25,17 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The records of a partition, of which each leader has a view. */
 final class ModelSourceLog {
-    /** The size of each batch. */
-    static final int BATCH_BYTES = 10;
+    /** The size of a typical batch. */
+    static final int BATCH_BYTES = 130;
 
     private final SimulatedShard shard;
-    private final List<ReadBatch> batches = new ArrayList<>();
+    private final NavigableMap<Long, ModelBatch> byLast = new TreeMap<>();
+    private final Set<Long> everCompacted = new HashSet<>();
     private final List<View> views = new ArrayList<>();
     private long startOffset;
     private long endOffset;
     private int epoch;
+    private int openRegions;
 
     ModelSourceLog(SimulatedShard shard) {
         this.shard = shard;
@@ -33,15 +43,19 @@ final class ModelSourceLog {
 
     /** Appends a batch; before it, some offsets are missing. */
     void append(int missing, int records, boolean isDeliverable) {
-        long first = endOffset + missing;
-        endOffset = first + records;
-        batches.add(new ReadBatch(first, endOffset - 1, isDeliverable, 0, BATCH_BYTES));
+        append(new ModelBatch(endOffset + missing, Collections.nCopies(records, ModelBatch.NO_KEY), isDeliverable,
+                Compression.NONE, false));
+    }
+
+    void append(ModelBatch batch) {
+        endOffset = batch.last() + 1;
+        byLast.put(batch.last(), batch);
         changed();
     }
 
     void deleteBelow(long offset) {
         startOffset = Math.max(startOffset, offset);
-        batches.removeIf(each -> each.last() < startOffset);
+        byLast.headMap(startOffset).clear();
         changed();
     }
 
@@ -60,10 +74,21 @@ final class ModelSourceLog {
         return endOffset;
     }
 
-    /** Whether there is a record for the group at an offset. */
-    boolean hasRecord(long offset) {
-        return batches.stream()
-                .anyMatch(each -> each.isDeliverable() && each.first() <= offset && offset <= each.last());
+    /** Returns the batch with a record for the group at an offset; null if there is none. */
+    @Nullable
+    ModelBatch batchAt(long offset) {
+        Map.Entry<Long, ModelBatch> next = byLast.ceilingEntry(offset);
+        return next != null && next.getValue().isDeliverable() && next.getValue().first() <= offset ? next.getValue() : null;
+    }
+
+    /** Whether the compaction of any replica has removed a record. */
+    boolean isCompactedAnywhere(long offset) {
+        return everCompacted.contains(offset);
+    }
+
+    /** The regions that were read and not released. */
+    int openRegions() {
+        return openRegions;
     }
 
     /** Elects a leader; the ones before do not know of it yet. */
@@ -75,9 +100,11 @@ final class ModelSourceLog {
 
     /** What one leader knows. */
     final class View implements SourceLog {
-        final SharedFile file = emptyFile();
         private final int leaderEpoch;
+        private final Set<Long> compacted = new HashSet<>();
+        private final Map<Long, ByteBuffer> encoded = new HashMap<>();
         private Runnable listener = () -> {};
+        private boolean isCold;
         private boolean isCutOff;
         private boolean isIsolated;
         private boolean isReplaced;
@@ -90,6 +117,25 @@ final class ModelSourceLog {
         /** Cuts this leader off from the controllers, which will elect another one. */
         void cutOff() {
             isCutOff = true;
+        }
+
+        /** Removes a record from this replica only. */
+        void compact(long offset) {
+            ModelBatch batch = batchAt(offset);
+            if (batch == null || batch.isDamaged())
+                return;
+            compacted.add(offset);
+            everCompacted.add(offset);
+            encoded.remove(batch.first());
+        }
+
+        /** Lets reads find nothing for a while, as if the records had to be downloaded. */
+        void makeCold(int forMs) {
+            isCold = true;
+            shard.schedule(forMs, () -> {
+                isCold = false;
+                changed();
+            });
         }
 
         /** Tells this leader of the next one. */
@@ -141,27 +187,32 @@ final class ModelSourceLog {
             if (offset < startOffset || offset > endOffset)
                 return new ReadResult.OutOfRange(startOffset, endOffset);
             List<ReadBatch> found = new ArrayList<>();
-            long missing = offsets;
-            for (ReadBatch each : batches) {
-                int position = found.size() * BATCH_BYTES;
-                if (each.last() < offset || missing <= 0
-                        || (!found.isEmpty() && position + BATCH_BYTES > maxBytes))
-                    continue;
-                found.add(new ReadBatch(each.first(), each.last(), each.isDeliverable(), position,
-                        BATCH_BYTES));
-                missing -= each.isDeliverable() ? each.last() + 1 - Math.max(offset, each.first()) : 0;
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            long missing = isCold ? 0 : offsets;
+            for (ModelBatch each : byLast.tailMap(offset).values()) {
+                ByteBuffer bytes = encoded.computeIfAbsent(each.first(), _ -> each.encode(compacted));
+                if (missing <= 0 || (!found.isEmpty() && out.size() + bytes.limit() > maxBytes))
+                    break;
+                boolean isDeliverable = each.isDeliverable() && bytes.limit() > RecordBatch.HEADER_BYTES;
+                found.add(new ReadBatch(each.first(), each.last(), isDeliverable, out.size(), bytes.limit()));
+                out.write(bytes.array(), bytes.arrayOffset(), bytes.limit());
+                missing -= isDeliverable ? each.last() + 1 - Math.max(offset, each.first()) : 0;
             }
-            return found.isEmpty() ? new ReadResult.Nothing()
-                    : new ReadResult.Found(
-                            new LogRegion(file.retain(), 0, found.size() * BATCH_BYTES, endOffset), found);
+            return found.isEmpty() ? new ReadResult.Nothing() : new ReadResult.Found(open(out.toByteArray()), found);
+        }
+
+        private LogRegion open(byte[] bytes) {
+            openRegions++;
+            return new LogRegion(new SharedFile(new MemoryFile(ByteBuffer.wrap(bytes), () -> openRegions--)), 0,
+                    bytes.length, endOffset);
         }
 
         @Override
         public int size(long offset, int maxBytes) {
-            return read(offset, Long.MAX_VALUE, maxBytes,
-                    false) instanceof ReadResult.Found(LogRegion region, _)
-                            ? region.bytes()
-                            : 0;
+            if (!(read(offset, Long.MAX_VALUE, maxBytes, false) instanceof ReadResult.Found(LogRegion region, _)))
+                return 0;
+            region.release();
+            return region.bytes();
         }
 
         @Override
@@ -180,14 +231,6 @@ final class ModelSourceLog {
         @Override
         public void close() {
             isClosed = true;
-        }
-    }
-
-    private static SharedFile emptyFile() {
-        try {
-            return new SharedFile(new SimulatedDisk(1).open(Path.of("/log"), Disk.Mode.APPEND));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -40,6 +40,12 @@ final class ModelStateStore implements ShareStateStore {
         return startOffset;
     }
 
+    /** Whether no leader that reads the state will deliver a record. */
+    boolean isDecided(long offset) {
+        StateBatch stored = byOffset.get(offset);
+        return offset < startOffset || (stored != null && stored.state() != DeliveryState.AVAILABLE);
+    }
+
     /** Requests take effect in their order. */
     private void later(Runnable effect) {
         long nowMs = clock.elapsedMs();
@@ -87,7 +93,7 @@ final class ModelStateStore implements ShareStateStore {
         startOffset = update.startOffset();
         for (StateBatch each : update.batches()) {
             for (long offset = each.firstOffset(); offset <= each.lastOffset(); offset++)
-                byOffset.put(offset, new StateBatch(offset, offset, each.state(), each.deliveryCount()));
+                byOffset.put(offset, each.withOffsets(offset, offset));
         }
         byOffset.headMap(startOffset, false).clear();
         long complete = byOffset.values().stream().map(StateBatch::state)

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Under random faults no two consumers have a record at once, one that was accepted or rejected never comes again, and in
- * the end each record has been accepted or is in the dead letters.
+ * the end each record has been accepted or is in the dead letters. Pauses outlast their leaders, and an ordered group keeps
+ * its {@link KeysInOrder}.
  */
 class SharePartitionSimulationTest {
     @Test

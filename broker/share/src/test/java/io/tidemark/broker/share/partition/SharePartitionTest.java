@@ -1,10 +1,10 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.broker.share.order.Decoders;
 import static io.tidemark.broker.share.partition.AcknowledgeType.ACCEPT;
 import static io.tidemark.broker.share.partition.AcknowledgeType.REJECT;
 import static io.tidemark.broker.share.partition.AcknowledgeType.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.tidemark.broker.share.DeadLetters.GivenUp;
@@ -45,7 +45,7 @@ class SharePartitionTest implements ShareGroupRules {
                     (records, done) -> {
                         letters.add(records);
                         done.run();
-                    }, this, MemoryBudget.unlimited()),
+                    }, this, MemoryBudget.unlimited(), new Decoders(shard, 1, 0, 0)),
             () -> isEnded = true);
     private int deliveryLimit = 5;
     private int maxInFlight = 2_000;
@@ -136,10 +136,7 @@ class SharePartitionTest implements ShareGroupRules {
                 _ -> {});
         open(2, 10);
 
-        leader.file.release();
-
-        assertThatIllegalStateException().isThrownBy(leader.file::retain)
-                .withMessageContaining("last release");
+        assertThat(log.openRegions()).isZero();
     }
 
     @Test
@@ -312,7 +309,7 @@ class SharePartitionTest implements ShareGroupRules {
     @Override
     public DeliveryRules of(String groupId) {
         return new DeliveryRules(30_000, deliveryLimit, maxInFlight, true, true,
-                new ReleaseBackoff(ReleaseBackoff.Mode.OFF, 0, 0));
+                new ReleaseBackoff(ReleaseBackoff.Mode.OFF, 0, 0), 0, false);
     }
 
     @Override

@@ -75,9 +75,12 @@ public final class KnownFeatures {
      */
     public static final String WRITE_SETTINGS = "write.settings";
 
+    /** Says that a node supports {@code share.ordering}; otherwise as {@link #DAMAGED_REPLICAS}. */
+    public static final String SHARE_ORDERING = "share.ordering";
+
     /** The features with which a broker registers. */
     public static final List<SupportedFeature> OF_BROKERS = Stream
-            .concat(ALL.stream(), Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1)))
+            .concat(ALL.stream(), Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1), feature(SHARE_ORDERING, 1, 1)))
             .toList();
 
     /** The features that a controller announces to the other voters. */

@@ -1,25 +1,28 @@
 package io.tidemark.controller.decision.config;
 
+import java.util.Map;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.controller.decision.Refusal;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Refuses the settings of the contract for writes while a node would ignore them. */
+/** Refuses settings that make a promise, such as the contract for writes, while a node would ignore them. */
 final class WriteSettings {
-    private static final Set<String> KEYS = Set.of(ReplicationKeys.MIN_ACKS.name(),
-            ReplicationKeys.LEADER_FAILOVER_DELAY_MS.name());
+    /** The feature that each key needs. */
+    private static final Map<String, String> FEATURES = Map.of(
+            ReplicationKeys.MIN_ACKS.name(), KnownFeatures.WRITE_SETTINGS,
+            ReplicationKeys.LEADER_FAILOVER_DELAY_MS.name(), KnownFeatures.WRITE_SETTINGS,
+            "share.ordering", KnownFeatures.SHARE_ORDERING);
 
     private WriteSettings() {}
 
-    /** @param keys those that a request sets, for a topic or for brokers */
+    /** @param keys those that a request sets, for a topic, a group or brokers */
     static Optional<Refusal> refuse(ClusterImage image, Stream<String> keys) {
-        return keys.filter(KEYS::contains).findFirst()
-                .filter(_ -> !KnownFeatures.isSupportedByNodes(image, KnownFeatures.WRITE_SETTINGS, 1))
+        return keys.filter(key -> FEATURES.containsKey(key)
+                && !KnownFeatures.isSupportedByNodes(image, FEATURES.get(key), 1)).findFirst()
                 .map(key -> new Refusal(Errors.INVALID_CONFIG, key
                         + " cannot be set while nodes of release 1.1.0"
                         + " or earlier would ignore it: upgrade all nodes, and unregister those that are gone."));

@@ -226,6 +226,7 @@ final class ModelSourceLog {
         @Override
         public void listen(Runnable newListener) {
             listener = newListener;
+            isClosed = false;
         }
 
         @Override

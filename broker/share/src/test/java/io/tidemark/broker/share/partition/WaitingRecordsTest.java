@@ -231,9 +231,8 @@ class WaitingRecordsTest implements ShareGroupRules {
         decoders = new Decoders(shard, 1, 0, Decoders.HASH_BITS);
         append("a", "a", "b");
         elect();
-        assertThat(take()).containsExactly(0L);
+        assertThat(take()).containsExactly(0L, 2L);
         assertThat(sent).containsExactly(0L, 1L, 2L);
-        assertThat(take()).containsExactly(2L);
         assertThat(decoders.usedBytes()).isZero();
     }
 

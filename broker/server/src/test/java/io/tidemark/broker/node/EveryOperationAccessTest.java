@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.common.status.BlockedKeyStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -456,6 +457,22 @@ class EveryOperationAccessTest {
                 .addPartitions(SharePartitionStatus.newBuilder().setTopic(SECRET)));
         assertThat(ask(request, ON_OPEN, new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, "jobs"))
                 .get(ShareGroupsPart.class).getShareGroupsList()).containsExactly(visible.build());
+    }
+
+    @Test
+    void theKeyThatBlocksAShareGroupNeedsTheRightToReadItsTopic() {
+        BlockedKeyStatus hidden = BlockedKeyStatus.newBuilder().setOffset(7).setWaiting(3).build();
+        BlockedKeyStatus named = hidden.toBuilder().setKey(ByteString.copyFromUtf8("alice")).setKeyBytes(5).build();
+        given(ShareGroupsPart.newBuilder()).addShareGroups(ShareGroupStatus.newBuilder().setGroup("jobs")
+                .addPartitions(SharePartitionStatus.newBuilder().setTopic("open").addBlockedKeys(named)));
+        NodeStatusRequest request = NodeStatusRequest.newBuilder().addShareGroups("jobs").build();
+        AccessRight onGroup = new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, "jobs");
+
+        assertThat(ask(request, ON_OPEN, onGroup).get(ShareGroupsPart.class).getShareGroups(0).getPartitions(0)
+                .getBlockedKeysList()).containsExactly(hidden);
+        assertThat(ask(request, ON_OPEN, onGroup, new AccessRight(AclOperation.READ, ResourceType.TOPIC, "open"))
+                .get(ShareGroupsPart.class).getShareGroups(0).getPartitions(0).getBlockedKeysList())
+                .containsExactly(named);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.tidemark.testing.bench;
 
+import io.tidemark.testing.bench.groups.OrderedQueuePart;
 import static io.tidemark.testing.bench.Targets.atLeast;
 import static io.tidemark.testing.bench.Targets.atMost;
 
@@ -29,6 +30,7 @@ public final class GroupsBench {
         PARTS.put("many", new ManyGroupsPart());
         PARTS.put("consumer", new SharesPart());
         PARTS.put("share", new ShareConsumersPart());
+        PARTS.put("ordered", new OrderedQueuePart());
     }
 
     private static final Targets TARGETS = new Targets(List.of(atLeast("commit_sync_1_per_s_ratio", 1),
@@ -40,7 +42,7 @@ public final class GroupsBench {
             atMost("rebalance_100_join_ms_ratio", 0.5), atMost("rebalance_100_leave_ms_ratio", 0.5),
             atMost("groups_5000_s", 1), atMost("groups_5000_s_ratio", 1),
             atMost("consumer_1_join_ms_ratio", 0.5), atMost("consumer_10_join_ms_ratio", 0.5),
-            atMost("consumer_100_join_ms_ratio", 0.5), atLeast("share_10_per_s_ratio", 2)));
+            atMost("consumer_100_join_ms_ratio", 0.5), atLeast("share_10_per_s_ratio", 2), atLeast("ordered_ratio", 0.5)));
 
     private GroupsBench() {}
 

@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults;
 
+import io.tidemark.testing.faults.ordering.OrderedQueueWorkload;
 import io.tidemark.testing.cluster.DirectoryTree;
 import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.faults.combined.CombinedFeatures;
@@ -56,6 +57,7 @@ final class FaultRun implements AutoCloseable {
     private final List<String> findings = new ArrayList<>();
     private final Map<String, String> coverage = new LinkedHashMap<>();
     private @Nullable RegistryWorkload registry;
+    private @Nullable OrderedQueueWorkload orderedQueue;
     private @Nullable CombinedFeatures combined;
     private boolean isClosed;
 
@@ -135,6 +137,10 @@ final class FaultRun implements AutoCloseable {
             registry = new RegistryWorkload(machines.nodes(), machines.endpoint(), options.duration());
             registry.start(STARTS_WITHIN);
         }
+        if (options.hasOrderedQueue()) {
+            orderedQueue = new OrderedQueueWorkload(machines.endpoint(), options.seed(), options.duration());
+            orderedQueue.start(STARTS_WITHIN);
+        }
         log.event("all workloads run");
     }
 
@@ -187,6 +193,10 @@ final class FaultRun implements AutoCloseable {
         findings.addAll(clients.stop());
         if (registry != null)
             finishRegistry(registry, isHealthy);
+        if (orderedQueue != null && isHealthy) {
+            findings.addAll(orderedQueue.finish(ClusterHealth.RECOVERS_WITHIN, directory.file("ordered-queue.txt")));
+            coverage.put("Ordered queue", orderedQueue.totals());
+        }
         log.event("the clients have ended");
         if (isHealthy) {
             PhaseReport.STDERR.begin("reading all records");
@@ -283,6 +293,8 @@ final class FaultRun implements AutoCloseable {
         try (log; machines) {
             if (registry != null)
                 registry.close();
+            if (orderedQueue != null)
+                orderedQueue.close();
             if (combined != null)
                 combined.close();
             nodes.close();

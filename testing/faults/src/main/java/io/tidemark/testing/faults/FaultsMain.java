@@ -71,6 +71,9 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--registry", description = "Also registers, deletes and reads schemas on all nodes at once.")
     private boolean hasRegistry;
 
+    @Option(names = "--ordered-queue", description = "Also consumes a share group with share.ordering=key, and checks the order of each key.")
+    private boolean hasOrderedQueue;
+
     @Option(names = "--combined", description = "Adds TLS, logins, ACLs, quotas, schema validation, a compacted and tiered topic, and mirrors to and from a second cluster.")
     private boolean isCombined;
 
@@ -156,7 +159,7 @@ final class FaultsMain implements Callable<Integer> {
             results.add(
                     run(new RunOptions(each, platform(), layout(),
                             Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), hasRegistry, isSaturated(), chosenSeed, shards, Map.of())));
+                            kinds(), workloads(), hasRegistry, hasOrderedQueue, isSaturated(), chosenSeed, shards, Map.of())));
         PhaseReport.STDERR.begin("writing the report");
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
@@ -170,6 +173,8 @@ final class FaultsMain implements Callable<Integer> {
         require(against == null || against.equals("kafka"), "--against takes 'kafka' only");
         require(!hasRegistry || (against == null && upgradeFrom == null),
                 "--registry excludes --against and --upgrade-from, whose nodes may have no registry");
+        require(!hasOrderedQueue || (against == null && upgradeFrom == null && !isCombined),
+                "--ordered-queue excludes --against, --upgrade-from and --combined");
         require(!isCombined || (against == null && upgradeFrom == null),
                 "--combined excludes --against and --upgrade-from, whose nodes may lack its features");
         require(!isSteady || (isCombined && !hasRegistry),

@@ -24,6 +24,7 @@ import java.util.Locale;
  * events.txt        what happened, with the seconds since the beginning
  * history/          the histories of all clients, and of the faults (faults.jsonl)
  * clients.txt       the output of the clients' processes
+ * ordered-queue.txt the deliveries of the ordered queue, if the run has one
  * registry.txt      the calls of the schema registry, if the run has any
  * usage.tsv         the samples of a steady run
  * flood.err         the errors of the writers of a saturating load

@@ -27,13 +27,14 @@ import org.jspecify.annotations.Nullable;
  * @param faults the kinds that are planned; those that are not {@link #isPossible} are left out of the rounds
  * @param workloads the workloads, each of which gets a process
  * @param hasRegistry whether clients also use the schema registry
+ * @param hasOrderedQueue whether clients also use a share group that is ordered by key
  * @param isSaturated whether writers that do not wait for answers run beside the workloads
  * @param shards the shards of each node; null to let the seed choose
  * @param missing what the machines lack, each with the reason; known once they exist
  */
 record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, boolean hasRegistry, boolean isSaturated, long seed,
+        List<FaultWorkload> workloads, boolean hasRegistry, boolean hasOrderedQueue, boolean isSaturated, long seed,
         @Nullable Integer shards,
         Map<Equipment, String> missing) {
     private static final int SEVERAL_SHARDS = 4;
@@ -62,7 +63,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, layout, duration, faults, workloads, hasRegistry,
+        return new RunOptions(software, platform, layout, duration, faults, workloads, hasRegistry, hasOrderedQueue,
                 isSaturated, seed,
                 shards, lacking);
     }
@@ -128,6 +129,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
                 + platform.option()
                 + (isCombined() ? " --combined" : "")
                 + (hasRegistry ? " --registry" : "")
+                + (hasOrderedQueue ? " --ordered-queue" : "")
                 + (isSaturated ? " --load saturating" : "")
                 + (shards == null ? "" : " --shards " + shards)
                 + (product() == Product.KAFKA ? " --against kafka" : "")

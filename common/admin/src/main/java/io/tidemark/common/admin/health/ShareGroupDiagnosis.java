@@ -28,6 +28,7 @@ public final class ShareGroupDiagnosis {
                     .add(GroupDiagnosis.noMembers(group.groupId(), group.lag(), group.unknownLag()));
         else
             diagnosis.findPartitionsWithoutMember();
+        diagnosis.findings.addAll(WaitingRecordFindings.of(group));
         diagnosis.findHeldRecords();
         diagnosis.findFailingRecords();
         if (group.letters() != null)

@@ -1,5 +1,9 @@
 package io.tidemark.testing.bench.groups;
 
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.ClusterComparison.Pair;
 import io.tidemark.testing.bench.Clusters;
@@ -40,39 +44,39 @@ public final class ShareConsumersPart implements Part {
     private static final int RECORD_BYTES = 100;
     private static final int PATIENCE_S = 300;
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final String TOPIC = "queue";
+    static final String TOPIC = "queue";
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
         try (ClusterComparison comparison = GroupClusters.start(directory)) {
             comparison.warmUp(cluster -> {
                 CreatedTopics.create(cluster.bootstrapServers(), List.of(TOPIC), 1, 3);
-                write(cluster.bootstrapServers());
-                return recordsPerS(cluster);
+                write(cluster.bootstrapServers(), () -> null);
+                return recordsPerS(cluster, Map.of());
             });
-            List<Pair<Double>> rounds = comparison.measure(ShareConsumersPart::recordsPerS);
+            List<Pair<Double>> rounds = comparison.measure(cluster -> recordsPerS(cluster, Map.of()));
             figures.put("share_10_per_s", rounds, each -> each);
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // Closing the producer waits for all.
-    private static void write(String bootstrapServers) {
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+    static void write(String bootstrapServers, Supplier<@Nullable String> keys) {
+        try (KafkaProducer<String, byte[]> producer = new KafkaProducer<>(
                 Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
                         ProducerConfig.LINGER_MS_CONFIG, 5),
-                new ByteArraySerializer(), new ByteArraySerializer())) {
+                new StringSerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++)
-                producer.send(new ProducerRecord<>(TOPIC, new byte[RECORD_BYTES]));
+                producer.send(new ProducerRecord<>(TOPIC, keys.get(), new byte[RECORD_BYTES]));
         }
     }
 
-    /** Lets a new group accept all records. */
-    private static double recordsPerS(ServerCluster cluster) throws Exception {
+    /** Lets a new group with some configs accept all records. */
+    static double recordsPerS(ServerCluster cluster, Map<String, String> configs) throws Exception {
         String group = "share-" + UUID.randomUUID();
         try (Admin admin = Clusters.admin(cluster.bootstrapServers())) {
             admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group),
-                    List.of(new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"),
-                            AlterConfigOp.OpType.SET))))
+                    Stream.concat(Stream.of(Map.entry("share.auto.offset.reset", "earliest")), configs.entrySet().stream())
+                            .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET)).toList()))
                     .all().get(PATIENCE_S, TimeUnit.SECONDS);
         }
         AtomicLong first = new AtomicLong(Long.MAX_VALUE);

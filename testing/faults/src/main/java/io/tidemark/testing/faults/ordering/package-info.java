@@ -1,0 +1,8 @@
+/**
+ * A share group with {@code share.ordering=key} under faults. In threads of the harness, a producer numbers the records of
+ * each key, and consumers accept, release, reject and overhold them. Their history is checked after the run.
+ */
+@NullMarked
+package io.tidemark.testing.faults.ordering;
+
+import org.jspecify.annotations.NullMarked;

@@ -21,6 +21,10 @@ public final class DecodedRecords {
      * @param keyAt the position of its key, of which at least {@link BlockedKey.Name#MAX_BYTES} are kept
      */
     public record Entry(long offset, long hash, int headerAt, int at, int bytes, int keyAt, int keyBytes) {
+        static Entry unknown(long offset) {
+            return new Entry(offset, UNKNOWN_KEY, 0, 0, 0, 0, 0);
+        }
+
         /** Whether it can be part of {@link CutBatches}. */
         public boolean hasContent() {
             return bytes > 0;
@@ -41,6 +45,11 @@ public final class DecodedRecords {
         this.entries = entries;
         this.bytes = bytes;
         this.isCompacted = isCompacted;
+    }
+
+    /** Returns a range of one record that cannot be decoded. */
+    static DecodedRecords unknown(long offset) {
+        return new DecodedRecords(offset, offset + 1, List.of(Entry.unknown(offset)), new byte[0], false);
     }
 
     public long first() {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.order;
 
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.budget.MemoryAccount;
@@ -97,6 +98,8 @@ public final class Decoders implements MetricSource {
     }
 
     private Result decode(LogRegion region, long from, LongPredicate isDeliverable) {
+        if (region.bytes() > BatchMemory.MAX_BYTES)
+            return new Result.Decoded(DecodedRecords.unknown(from));
         ByteBuffer batches = ByteBuffer.allocate(region.bytes());
         try {
             region.read(batches);
@@ -116,7 +119,7 @@ public final class Decoders implements MetricSource {
                 threads.release();
                 callback.accept(result);
             });
-        } catch (RejectedExecutionException stopping) {
+        } catch (Shard.ShardClosedException stopping) {
             threads.release();
         }
     }

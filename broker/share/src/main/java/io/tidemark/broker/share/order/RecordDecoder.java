@@ -68,7 +68,7 @@ final class RecordDecoder {
             else
                 skip(batch);
         }
-        return new DecodedRecords(first, Math.max(end, first + 1), entries, out.array(),
+        return end == first ? DecodedRecords.unknown(first) : new DecodedRecords(first, end, entries, out.array(),
                 entries.size() + skipped < end - first);
     }
 
@@ -91,7 +91,7 @@ final class RecordDecoder {
             // Decompressors throw various exceptions for malformed data.
             LOG.debug("Failed to read the keys of a {}", batch, e);
             for (end = Math.max(end, batch.baseOffset()); end <= batch.lastOffset() && !isFull(); end++)
-                entries.add(new Entry(end, DecodedRecords.UNKNOWN_KEY, 0, 0, 0, 0, 0));
+                entries.add(Entry.unknown(end));
         }
     }
 

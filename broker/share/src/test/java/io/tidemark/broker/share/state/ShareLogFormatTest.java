@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.state;
 
+import io.tidemark.broker.coordinator.FieldReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -65,6 +66,20 @@ class ShareLogFormatTest {
     }
 
     @Test
+    void theEndOfAPauseIsATaggedFieldThatEarlierReleasesSkip() {
+        StateBatch paused = new StateBatch(110, 111, DeliveryState.AVAILABLE, 2, 1_800_000_000_000L);
+        ShareRecord update = new ShareRecord.Update(ID, 4, new StateUpdate(-1, 6, 103, 6, List.of(paused)));
+        assertThat(format.read(format.key(update), value(update))).isEqualTo(update);
+
+        FieldReader earlier = new FieldReader(value(update));
+        earlier.skip(Short.BYTES + 2 * Integer.BYTES + Long.BYTES);
+        assertThat(earlier.structures(
+                () -> new StateBatch(earlier.int64(), earlier.int64(), DeliveryState.of(earlier.int8()), earlier.int16())))
+                .containsExactly(new StateBatch(110, 111, DeliveryState.AVAILABLE, 2));
+        assertThat(earlier.tagged(0, earlier::int32, -1)).isEqualTo(6);
+    }
+
+    @Test
     void recordsThatAreCutShortAreDamaged() {
         for (ShareRecord record : BYTES_OF_KAFKA.keySet()) {
             ByteBuffer key = format.key(record);
@@ -93,9 +108,11 @@ class ShareLogFormatTest {
 
     @Test
     void theLargestSnapshotFitsIntoABatchOfRecords() {
+        int mostPauses = 18_000;
         StateBatch[] batches = new StateBatch[StateView.MAX_BATCHES];
         for (int i = 0; i < batches.length; i++)
-            batches[i] = new StateBatch(2L * i, 2L * i, DeliveryState.ACKNOWLEDGED, 1);
+            batches[i] = new StateBatch(2L * i, 2L * i, DeliveryState.AVAILABLE, 1,
+                    i < mostPauses ? 1 : StateBatch.NO_PAUSE);
         ShareSnapshot largest = new ShareSnapshot(0, 0, 0, 0, 0, 0, 0, List.of(batches));
         int largestKey = Short.MAX_VALUE + 100;
         assertThat(value(new ShareRecord.Snapshot(ID, largest)).remaining() + largestKey)

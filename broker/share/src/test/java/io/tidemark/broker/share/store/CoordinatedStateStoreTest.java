@@ -104,7 +104,7 @@ class CoordinatedStateStoreTest {
                 .isEqualTo(Errors.NONE);
         assertThat(this.<ReadResult>resultOf(callback -> store.read(id, 3, callback)))
                 .isEqualTo(new ReadResult.Found(new ShareState(1, ShareState.UNDECIDED, List.of())));
-        StateBatch batch = new StateBatch(12, 14, DeliveryState.ARCHIVING, 5);
+        StateBatch batch = new StateBatch(12, 14, DeliveryState.AVAILABLE, 5, 1_800_000_000_000L);
         assertThat(this.<Errors>resultOf(
                 callback -> store.write(id, new StateUpdate(1, 3, 11, 2, List.of(batch)), callback)))
                 .isEqualTo(Errors.NONE);

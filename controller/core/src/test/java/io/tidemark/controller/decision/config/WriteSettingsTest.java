@@ -6,7 +6,6 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.ConfigResourceType;
-import io.tidemark.common.metadata.record.SupportedFeature;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.topic.CreateTopics;
@@ -26,7 +25,8 @@ class WriteSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"TOPIC, orders, min.acks, all", "TOPIC, orders, leader.failover.delay.ms, 7000",
-        "BROKER, '', min.acks, all", "BROKER, '', leader.failover.delay.ms, 7000"})
+        "BROKER, '', min.acks, all", "BROKER, '', leader.failover.delay.ms, 7000",
+        "GROUP, billing, share.ordering, key"})
     void settingIsRefusedUntilAllNodesAreUpgraded(ConfigResource.Type type, String name, String key,
             String value) {
         assertThat(alter(type, name, ConfigOperation.set(key, value))).hasValueSatisfying(refusal -> {
@@ -63,9 +63,7 @@ class WriteSettingsTest {
     private void upgrade() {
         image = image.replay(Events.fenced(0, image.brokers().lastEpoch()));
         long epoch = image.brokers().lastEpoch() + 1;
-        image = image.replay(Events.record().setBrokerRegistered(Events.registration(0, epoch).addFeatures(
-                SupportedFeature.newBuilder().setName(KnownFeatures.WRITE_SETTINGS).setMinLevel(1)
-                        .setMaxLevel(1)))
+        image = image.replay(Events.record().setBrokerRegistered(Events.registration(0, epoch).addAllFeatures(KnownFeatures.OF_BROKERS))
                 .build()).replay(Events.unfenced(0, epoch));
     }
 

@@ -21,7 +21,8 @@ public final class OrderedQueuePart implements Part {
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
-        try (ServerCluster cluster = START) {
+        try (ServerCluster cluster = Clusters.tidemark(directory, 3)) {
+            cluster.startAll();
             CreatedTopics.create(cluster.bootstrapServers(), List.of(ShareConsumersPart.TOPIC), 1, 3);
             Random random = new Random(1);
             ShareConsumersPart.write(cluster.bootstrapServers(), () -> "customer-" + random.nextInt(KEYS));

@@ -1,5 +1,6 @@
 package io.tidemark.testing.system.clients;
 
+import io.tidemark.testing.system.groups.OrderedQueueCases;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
@@ -56,6 +57,10 @@ class SharedClusterIT {
     @Nested
     @DisabledIfSystemProperty(named = "servers", matches = "kafka")
     class OfExplainedGroups extends ExplainedGroupCases {}
+
+    @Nested
+    @DisabledIfSystemProperty(named = "servers", matches = "kafka")
+    class OfOrderedQueues extends OrderedQueueCases {}
 
     @Nested
     class OfKafkaTools extends KafkaToolCases {}

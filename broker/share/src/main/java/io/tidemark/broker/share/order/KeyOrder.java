@@ -6,11 +6,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +56,7 @@ public final class KeyOrder {
 
     // Both maps have the same queues.
     private final Map<Long, KeyQueue> byHash = new HashMap<>();
-    private final NavigableMap<Long, KeyQueue> byFirst = new TreeMap<>();
+    private final OffsetMap<KeyQueue> byFirst = new OffsetMap<>();
 
     /** The records that have become the first of their queues, and that {@link #pollFreed} has not returned yet. */
     private final Queue<Long> freed = new PriorityQueue<>();
@@ -112,7 +110,7 @@ public final class KeyOrder {
     private void setFirst(KeyQueue queue, long offset, long nowMs) {
         queue.first = offset;
         queue.firstSinceMs = nowMs;
-        byFirst.put(offset, queue);
+        byFirst.add(offset, queue);
     }
 
     /**
@@ -123,10 +121,10 @@ public final class KeyOrder {
      *     have one: retention has deleted them, or they were given out before the group was ordered
      */
     public void settle(long first, long last, LongUnaryOperator nextUnsettled, long nowMs) {
-        NavigableMap<Long, KeyQueue> settled = byFirst.subMap(first, true, last, true);
-        for (var each = settled.pollFirstEntry(); each != null; each = settled.pollFirstEntry()) {
-            if (!advance(each.getValue(), nextUnsettled, nowMs))
-                byHash.remove(each.getValue().hash);
+        for (KeyQueue each = byFirst.ceiling(first); each != null && each.first <= last; each = byFirst.ceiling(first)) {
+            byFirst.removeAt(each.first);
+            if (!advance(each, nextUnsettled, nowMs))
+                byHash.remove(each.hash);
         }
     }
 
@@ -159,7 +157,7 @@ public final class KeyOrder {
 
     /** Returns the key with the most waiting records, and the one that has waited longest if that is another. */
     public List<BlockedKey> mostBlocked() {
-        List<KeyQueue> blocked = byFirst.values().stream().filter(each -> each.waitingRecords > 0).toList();
+        List<KeyQueue> blocked = byFirst.stream().filter(each -> each.waitingRecords > 0).toList();
         return Stream
                 .concat(blocked.stream().max(Comparator.comparingLong(each -> each.waitingRecords)).stream(),
                         blocked.stream().min(Comparator.comparingLong(each -> each.firstSinceMs)).stream())

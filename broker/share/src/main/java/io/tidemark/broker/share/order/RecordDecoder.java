@@ -89,7 +89,7 @@ final class RecordDecoder {
             decode(batch);
         } catch (IOException | RuntimeException e) {
             // Decompressors throw various exceptions for malformed data.
-            LOG.debug("Failed to read the keys of a {}", batch, e);
+            LOG.debug("Failed to read the keys of a {}: {}", batch, e.toString());
             for (end = Math.max(end, batch.baseOffset()); end <= batch.lastOffset() && !isFull(); end++)
                 entries.add(Entry.unknown(end));
         }

@@ -13,4 +13,8 @@ package io.tidemark.broker.share.partition;
  * @param isOrdered whether a record waits until the earlier ones of its key are decided
  */
 record DeliveryRules(int lockMs, int deliveryLimit, int maxInFlight, boolean mayRenew, boolean hasDeadLetters,
-        ReleaseBackoff backoff, int maxBackingOff, boolean isOrdered) {}
+        ReleaseBackoff backoff, int maxBackingOff, boolean isOrdered) {
+    DeliveryRules withMaxInFlight(int records) {
+        return new DeliveryRules(lockMs, deliveryLimit, records, mayRenew, hasDeadLetters, backoff, maxBackingOff, isOrdered);
+    }
+}

@@ -1,6 +1,6 @@
 package io.tidemark.broker.share.partition;
 
-import java.util.SequencedCollection;
+import io.tidemark.broker.share.order.OffsetMap;
 import java.util.Collection;
 import io.tidemark.common.port.Clock;
 import io.tidemark.broker.share.ShareState;
@@ -40,6 +40,9 @@ final class InFlightRecords {
 
     /** The number of changes that are worth to be stored. */
     private long changes;
+
+    /** No lock expires before this time. The lock that would have may be gone. */
+    private long firstExpiryMs = Long.MAX_VALUE;
 
     /** Whether the start offset has gone back since the last update. */
     private boolean isRewound;
@@ -98,7 +101,7 @@ final class InFlightRecords {
     // ---- what to read
 
     /** Returns the records that can be delivered, in order; a view. */
-    SequencedCollection<RecordRun> ready() {
+    OffsetMap<RecordRun> ready() {
         return runs.ready();
     }
 
@@ -194,10 +197,15 @@ final class InFlightRecords {
         List<AcquiredRange> acquired = new ArrayList<>();
         for (RecordRun run : delivery.runs()) {
             RecordCondition to = run.condition().acquired(wish.session(), delivery.count(), nowMs, nowMs + rules.lockMs());
-            runs.put(run.held(to));
+            hold(run, to);
             add(new AcquiredRange(run.first(), run.last(), to.deliveryCount()), wish.batchSize(), acquired);
         }
         return acquired;
+    }
+
+    private void hold(RecordRun run, RecordCondition locked) {
+        runs.put(run.held(locked));
+        firstExpiryMs = Math.min(firstExpiryMs, locked.untilMs());
     }
 
     private static void add(AcquiredRange range, int batchSize, List<AcquiredRange> into) {
@@ -264,7 +272,7 @@ final class InFlightRecords {
             case GAP -> end(run, Phase.ARCHIVED);
             case REJECT -> giveUp(run, true, rules);
             case RELEASE -> release(run, nowMs, rules);
-            case RENEW -> runs.put(run.held(run.condition().renewed(nowMs + rules.lockMs())));
+            case RENEW -> hold(run, run.condition().renewed(nowMs + rules.lockMs()));
         }
     }
 
@@ -302,22 +310,27 @@ final class InFlightRecords {
 
     /** Takes back the records whose locks have expired; returns how many. */
     long expire(long nowMs, DeliveryRules rules) {
+        if (nowMs < firstExpiryMs)
+            return 0;
         long expired = 0;
-        while (!runs.acquired().isEmpty() && runs.acquired().getFirst().condition().untilMs() <= nowMs) {
-            RecordRun run = runs.acquired().getFirst();
-            release(run, nowMs, rules);
-            expired += run.count();
+        firstExpiryMs = Long.MAX_VALUE;
+        for (RecordRun run : List.copyOf(runs.acquired())) {
+            if (run.condition().untilMs() <= nowMs) {
+                release(run, nowMs, rules);
+                expired += run.count();
+            } else
+                firstExpiryMs = Math.min(firstExpiryMs, run.condition().untilMs());
         }
         advanceStart();
         return expired;
     }
 
     /**
-     * Returns when the next lock expires or the next pause ends; empty if there is none. A pause that is over already waits
+     * Returns when the next lock may expire or the next pause ends; empty if there is none. A pause that is over already waits
      * for room, which comes with another change.
      */
     OptionalLong nextEventMs(long nowMs) {
-        long lockMs = runs.acquired().isEmpty() ? Long.MAX_VALUE : runs.acquired().getFirst().condition().untilMs();
+        long lockMs = runs.acquired().isEmpty() ? Long.MAX_VALUE : firstExpiryMs;
         long pauseMs = runs.backingOff().isEmpty() ? nowMs : runs.backingOff().getFirst().condition().untilMs();
         long nextMs = pauseMs > nowMs ? Math.min(lockMs, pauseMs) : lockMs;
         return nextMs == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(nextMs);

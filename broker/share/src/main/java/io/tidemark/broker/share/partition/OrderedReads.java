@@ -19,6 +19,9 @@ final class OrderedReads {
     private static final int AHEAD_OFFSETS = 4_096;
     private static final int AGAIN_OFFSETS = 512;
 
+    /** One fetch may exceed the limit of locks by this part of it. */
+    private static final int MAX_EXCESS_PART = 4;
+
     private static final long NONE = -1;
 
     /** A read that could not be started. */
@@ -56,8 +59,19 @@ final class OrderedReads {
 
     // ---- admitting
 
-    /** Admits cached records until so many are ready. */
-    void admit(int wanted, DeliveryRules rules) {
+    /**
+     * Admits cached records until as many are ready as a fetch wants. Unless it is strict, a fetch that finds any room may
+     * exceed the limit of locks a little, as it would by a whole batch. Otherwise the room that one consumer has made would
+     * be split among all that wait, and deliveries would get ever smaller.
+     */
+    void admit(Acquisition wish, DeliveryRules rules) {
+        boolean mayExceed = !wish.isStrict() && admission.room(rules) > 0;
+        int excess = mayExceed ? Math.min(wish.maxRecords(), rules.maxInFlight() / MAX_EXCESS_PART) : 0;
+        admit(wish.maxRecords(), rules.withMaxInFlight(rules.maxInFlight() + excess));
+    }
+
+    private void admit(int wanted, DeliveryRules rules) {
+        admission.unblockFreed(wanted, rules);
         while (records.readyCount() < wanted) {
             OptionalLong next = admission.next(rules);
             DecodedRecords range = next.isEmpty() ? null : decoded.find(next.getAsLong());
@@ -111,7 +125,7 @@ final class OrderedReads {
         private final boolean isFirst;
 
         Selection(Acquisition wish, int maxBytes, DeliveryRules rules) {
-            delivery = new Delivery(wish, rules.deliveryLimit());
+            delivery = new Delivery(wish.strict(), rules.deliveryLimit());
             this.maxBytes = maxBytes;
             isFirst = wish.isFirst();
         }

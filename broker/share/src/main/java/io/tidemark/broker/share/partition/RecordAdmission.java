@@ -138,7 +138,7 @@ final class RecordAdmission {
             restart(rules.isOrdered());
         endPauses(nowMs, rules);
         if (order != null)
-            unblockFreed(order, rules);
+            unblockFreed(Long.MAX_VALUE, rules);
         else if (cursor != NONE)
             unblockInOrder(rules);
     }
@@ -152,9 +152,10 @@ final class RecordAdmission {
         }
     }
 
-    private void unblockFreed(KeyOrder keys, DeliveryRules rules) {
-        while (room(rules) > 0) {
-            OptionalLong freed = keys.pollFreed();
+    /** Admits records that have stopped waiting for their keys, until so many are ready. */
+    void unblockFreed(long wanted, DeliveryRules rules) {
+        while (order != null && runs.readyCount() < wanted && room(rules) > 0) {
+            OptionalLong freed = order.pollFreed();
             if (freed.isEmpty())
                 return;
             setBlocked(freed.getAsLong(), freed.getAsLong() + 1, false);

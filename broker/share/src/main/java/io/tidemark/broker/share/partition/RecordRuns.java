@@ -1,15 +1,13 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.broker.share.order.OffsetMap;
 import io.tidemark.broker.share.partition.RecordCondition.Phase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.SequencedCollection;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,27 +18,24 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class RecordRuns {
-    private static final Comparator<RecordRun> BY_OFFSET = (one, other) -> Long.compare(one.first(), other.first());
-    private static final Comparator<RecordRun> BY_TIME = Comparator
-            .<RecordRun>comparingLong(each -> each.condition().untilMs()).thenComparing(BY_OFFSET);
-
-    private final NavigableMap<Long, RecordRun> byFirst = new TreeMap<>();
+    private final OffsetMap<RecordRun> byFirst = new OffsetMap<>();
 
     // The indexes and counts follow from byFirst; only index() changes them.
-    private final NavigableSet<RecordRun> ready = new TreeSet<>(BY_OFFSET);
-    private final NavigableSet<RecordRun> unstored = new TreeSet<>(BY_OFFSET);
-    private final NavigableSet<RecordRun> acquired = new TreeSet<>(BY_TIME);
-    private final NavigableSet<RecordRun> backingOff = new TreeSet<>(BY_TIME);
+    private final OffsetMap<RecordRun> ready = new OffsetMap<>();
+    private final OffsetMap<RecordRun> unstored = new OffsetMap<>();
+    private final OffsetMap<RecordRun> acquired = new OffsetMap<>();
+    private final NavigableSet<RecordRun> backingOff = new TreeSet<>(Comparator
+            .<RecordRun>comparingLong(each -> each.condition().untilMs()).thenComparingLong(RecordRun::first));
     private final long[] counts = new long[Phase.values().length];
     private long readyCount;
 
     /** Returns all runs, in order. */
-    SequencedCollection<RecordRun> all() {
-        return byFirst.sequencedValues();
+    OffsetMap<RecordRun> all() {
+        return byFirst;
     }
 
     /** Returns the runs that can be delivered, in order. */
-    SequencedCollection<RecordRun> ready() {
+    OffsetMap<RecordRun> ready() {
         return ready;
     }
 
@@ -49,8 +44,8 @@ final class RecordRuns {
         return unstored;
     }
 
-    /** Returns the runs that sessions have, by the end of their locks. */
-    SequencedCollection<RecordRun> acquired() {
+    /** Returns the runs that sessions have, in order. */
+    Collection<RecordRun> acquired() {
         return acquired;
     }
 
@@ -72,8 +67,8 @@ final class RecordRuns {
     /** Returns the run that has an offset; null if none has. */
     @Nullable
     RecordRun at(long offset) {
-        Map.Entry<Long, RecordRun> floor = byFirst.floorEntry(offset);
-        return floor == null || floor.getValue().last() < offset ? null : floor.getValue();
+        RecordRun floor = byFirst.floor(offset);
+        return floor == null || floor.last() < offset ? null : floor;
     }
 
     /** Returns the first offset, from one on, that is not in a run of some kind. */
@@ -92,7 +87,7 @@ final class RecordRuns {
         if (begin != null && begin.last() >= last)
             return List.of(begin.part(first, last));
         List<RecordRun> found = new ArrayList<>();
-        for (RecordRun run : byFirst.subMap(begin == null ? first : begin.first(), true, last, true).values())
+        for (RecordRun run = begin == null ? byFirst.ceiling(first) : begin; run != null && run.first() <= last; run = at(run.last() + 1))
             found.add(run.part(Math.max(first, run.first()), Math.min(last, run.last())));
         return found;
     }
@@ -102,24 +97,23 @@ final class RecordRuns {
         long first = run.first();
         long last = run.last();
         // From the right neighbour back to the left one.
-        Map.Entry<Long, RecordRun> entry = byFirst.floorEntry(run.last() + 1);
-        while (entry != null && entry.getValue().last() + 1 >= run.first()) {
-            RecordRun old = entry.getValue();
+        RecordRun old = byFirst.floor(run.last() + 1);
+        while (old != null && old.last() + 1 >= run.first()) {
             if (old.isLike(run)) {
                 remove(old);
                 first = Math.min(first, old.first());
                 last = Math.max(last, old.last());
             } else if (old.first() <= run.last() && old.last() >= run.first())
                 cutOut(old, run.first(), run.last());
-            entry = old.first() < run.first() ? null : byFirst.lowerEntry(old.first());
+            old = old.first() < run.first() ? null : byFirst.floor(old.first() - 1);
         }
         add(run.part(first, last));
     }
 
     /** Removes all below an offset. */
     void removeBelow(long offset) {
-        while (!byFirst.isEmpty() && byFirst.firstKey() < offset)
-            cutOut(all().getFirst(), 0, offset - 1);
+        while (!byFirst.isEmpty() && byFirst.getFirst().first() < offset)
+            cutOut(byFirst.getFirst(), 0, offset - 1);
     }
 
     private void cutOut(RecordRun run, long first, long last) {
@@ -131,12 +125,12 @@ final class RecordRuns {
     }
 
     private void add(RecordRun run) {
-        byFirst.put(run.first(), run);
+        byFirst.add(run.first(), run);
         index(run, true);
     }
 
     private void remove(RecordRun run) {
-        byFirst.remove(run.first());
+        byFirst.removeAt(run.first());
         index(run, false);
     }
 
@@ -149,15 +143,18 @@ final class RecordRuns {
             set(ready, run, isAdded);
         } else if (phase == Phase.ACQUIRED)
             set(acquired, run, isAdded);
+        else if (phase == Phase.BACKING_OFF && isAdded)
+            backingOff.add(run);
         else if (phase == Phase.BACKING_OFF)
-            set(backingOff, run, isAdded);
+            backingOff.remove(run);
         if (!run.isStored())
             set(unstored, run, isAdded);
     }
 
-    private static void set(Collection<RecordRun> index, RecordRun run, boolean isAdded) {
-        boolean isChanged = isAdded ? index.add(run) : index.remove(run);
-        if (!isChanged)
-            throw new IllegalStateException("An index of the records in flight is wrong about " + run);
+    private static void set(OffsetMap<RecordRun> index, RecordRun run, boolean isAdded) {
+        if (isAdded)
+            index.add(run.first(), run);
+        else
+            index.removeAt(run.first());
     }
 }

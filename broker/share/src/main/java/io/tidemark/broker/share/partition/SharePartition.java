@@ -195,7 +195,7 @@ final class SharePartition {
         records.deletedBelow(log.startOffset());
         DeliveryRules rules = rules();
         records.admission().update(ports.nowMs(), rules);
-        TakenRecords taken = rules.isOrdered() ? takeByKey(wish.strict(), maxBytes, records, writer, rules)
+        TakenRecords taken = rules.isOrdered() ? takeByKey(wish, maxBytes, records, writer, rules)
                 : takeUnordered(wish, maxBytes, records, rules);
         settle(records, writer, rules);
         // Others may wait although there is more than this session wanted.
@@ -227,7 +227,7 @@ final class SharePartition {
         if (!writer.awaitSoleLeadership())
             return null;
         OrderedReads reads = orderedReads(records);
-        reads.admit(wish.maxRecords(), rules);
+        reads.admit(wish, rules);
         if (!wish.allowsLastDelivery() && records.isLastChanceNext(rules))
             return TakenRecords.deferred();
         long changes = records.changes();

@@ -86,7 +86,7 @@ class WaitingRecordsTest implements ShareGroupRules {
         Runnable fetch = new Runnable() {
             @Override
             public void run() {
-                TakenRecords taken = partition.take(new Acquisition(1, 500, false, 500, true, true), 1 << 20);
+                TakenRecords taken = partition.take(new Acquisition(1, 500, true, 500, true, true), 1 << 20);
                 if (taken == null) {
                     partition.awaitMore(this);
                     return;
